@@ -76,7 +76,7 @@ public record Diagnosis(List<Step> shared, List<Case> cases, List<Command> comma
     public Chapter chapter(String title) {
         List<Step> steps = new ArrayList<>(shared);
         steps.addAll(chosen().steps());
-        return new Chapter(title, List.of(), List.copyOf(steps), this);
+        return new Chapter(title, List.of(), List.copyOf(steps), this, Lesson.Picture.AUTO);
     }
 
     /// The number of the step in which the fault happens, from 1. The next one asks.

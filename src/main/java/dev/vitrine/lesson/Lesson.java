@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
@@ -167,15 +168,37 @@ public record Lesson(
     public record Clients(
             List<Action.StartProducer> producers, List<Action.StartConsumer> consumers) {}
 
+    /// The arrangement of the stage that a chapter asks for.
+    public enum Picture {
+        /// The one that fits.
+        AUTO,
+        /// A row for each partition, and a column for each broker and group.
+        GRID,
+        /// The brokers one below the other, with all signs.
+        CARDS,
+        /// Topics and programs, without brokers.
+        TOPICS;
+
+        /// As a lesson file has it; empty for [#AUTO].
+        public String word() {
+            return this == AUTO ? "" : name().toLowerCase(Locale.ROOT);
+        }
+
+        public static Picture of(String word) {
+            return word.isEmpty() ? AUTO : valueOf(word.toUpperCase(Locale.ROOT));
+        }
+    }
+
     /// @param throughout facts that are checked from the first step to the last
     /// @param diagnosis all cases, if the steps are those of one; otherwise null
     public record Chapter(
             String title,
             List<Expectation> throughout,
             List<Step> steps,
-            @Nullable Diagnosis diagnosis) {
+            @Nullable Diagnosis diagnosis,
+            Picture picture) {
         public Chapter(String title, List<Expectation> throughout, List<Step> steps) {
-            this(title, throughout, steps, null);
+            this(title, throughout, steps, null, Picture.AUTO);
         }
     }
 
@@ -362,7 +385,8 @@ public record Lesson(
                             chapter.title,
                             chapter.throughout,
                             chapter.steps.stream().map(step -> step.placedAsIn(snapshot)).toList(),
-                            chapter.diagnosis));
+                            chapter.diagnosis,
+                            chapter.picture));
         }
         Topology placedTopology =
                 new Topology(

@@ -68,7 +68,9 @@ public record SettingChange(ChangeableSetting setting, String value) {
         return new Chapter(
                 chapter.title(),
                 chapter.throughout(),
-                chapter.steps().stream().map(this::applyTo).toList());
+                chapter.steps().stream().map(this::applyTo).toList(),
+                null,
+                chapter.picture());
     }
 
     private Step applyTo(Step step) {

@@ -26,7 +26,9 @@ record RunFollower(
     public void onFrame(long frameMs) {
         Session running = current.session();
         busy.setVisible(running != null && running.cluster().isLagging());
-        tabs.drawer().view().frame(frameMs);
+        if (view.isShown()) {
+            tabs.drawer().view().frame(frameMs);
+        }
         tabs.console().frame(frameMs);
         lesson.frame(frameMs);
     }
@@ -34,9 +36,11 @@ record RunFollower(
     @Override
     public void onSnapshot(Snapshot snapshot, long nowMs) {
         current.observe(snapshot);
-        tabs.drawer().show(snapshot, nowMs);
-        records.follow(snapshot);
-        metrics.show(snapshot, nowMs);
+        if (view.isShown()) {
+            tabs.drawer().show(snapshot, nowMs);
+            records.follow(snapshot);
+            metrics.show(snapshot, nowMs);
+        }
         lesson.show(snapshot, nowMs);
         onTick();
     }
@@ -44,7 +48,9 @@ record RunFollower(
     @Override
     public void onTick() {
         incidents.update();
-        timeBar.show(view.time(incidents.marks()));
+        if (view.isShown()) {
+            timeBar.show(view.time(incidents.marks()));
+        }
     }
 
     @Override

@@ -193,7 +193,7 @@ public final class VitrineWindow implements AutoCloseable {
                         actions,
                         current,
                         brokers::act,
-                        tabs.createPictures(),
+                        tabs::createPictures,
                         glossary(stages),
                         notifications::cover);
         sessions.setLessonLayout(layout);
@@ -285,6 +285,13 @@ public final class VitrineWindow implements AutoCloseable {
 
     private void connectParts() {
         view.setListener(follower);
+        regions.frame().visibleProperty().subscribe(view::setShown);
+        regions.root()
+                .widthProperty()
+                .subscribe(width ->
+                        view.setNarrow(
+                                width.doubleValue() > 0
+                                        && width.doubleValue() < ScaledRoot.WIDE_FROM));
         StageLight light = new StageLight(view.stage(), regions.stagePlace());
         tabs.console().setOnPoint(light::show);
         lesson.references().pointedProperty().subscribe(light::show);
@@ -422,17 +429,22 @@ public final class VitrineWindow implements AutoCloseable {
 
     /// Shows the window and starts the cluster.
     void open(Stage on) {
-        show(on);
         FailureLog.installed().ifPresent(log -> FailureNotices.follow(log, regions.root()));
         new FirstRun(lessons, sessions, layout, runFiles, bar, preferences, course::show)
                 .start(options);
+        regions.addFrameWhenShown();
+        show(on);
         follower.onTick();
     }
 
     /// Shows the window without a cluster.
     void show(Stage on) {
         new WindowStage(scene, preferences, lesson.lectureProperty()).show(on);
-        view.stage().requestFocus();
+        if (layout.isShown()) {
+            layout.view().focusText();
+        } else {
+            view.stage().requestFocus();
+        }
         on.iconifiedProperty().subscribe(view.pace()::setHidden);
         // Only the software renderer lacks 3D. With it each frame costs a copy of the whole window,
         // and the records of a lesson travel slowly enough for fewer frames.

@@ -36,4 +36,18 @@ final class WindowRegions {
     StackPane stagePlace() {
         return stagePlace;
     }
+
+    /// Keeps the panels out of the scene until they are first shown: styling them takes longer than
+    /// all else at the start. Call it when the first layout is chosen.
+    void addFrameWhenShown() {
+        if (!frame.isVisible()) {
+            layouts.getChildren().remove(frame);
+            frame.visibleProperty()
+                    .subscribe(isShown -> {
+                        if (isShown && frame.getParent() == null) {
+                            layouts.getChildren().addFirst(frame);
+                        }
+                    });
+        }
+    }
 }

@@ -4,7 +4,7 @@ package dev.vitrine.workload;
 /// of a [RecordId].
 public final class ClientNames {
     /// The length of the longest name.
-    public static final int CHARS_MAX = 100;
+    public static final int CHARS_MAX = RecordId.NAME_CHARS_MAX;
 
     private ClientNames() {}
 

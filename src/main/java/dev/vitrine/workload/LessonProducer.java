@@ -53,11 +53,6 @@ public final class LessonProducer {
     /// How long a call of Kafka's producer may take when it is stopped.
     private static final long JOIN_MS_MAX = 5_000;
 
-    /// The id of a tombstone, whose value can't contain it.
-    static final String ID_HEADER = "vitrine.record";
-
-    static final String RUN_HEADER = "vitrine.run";
-
     private static final int KEYS_SHOWN = 3;
     private static final double MS_PER_SECOND = 1_000;
 
@@ -493,9 +488,9 @@ public final class LessonProducer {
         long dateMs = timestamp == null ? clock.dateMs() : timestamp.epochMs();
         ProducerRecord<String, byte[]> sent =
                 new ProducerRecord<>(plan.topic(), partition, dateMs, key, value);
-        sent.headers().add(RUN_HEADER, run);
+        sent.headers().add(RecordId.RUN_HEADER, run);
         if (value == null) {
-            sent.headers().add(ID_HEADER, id.value("", 0));
+            sent.headers().add(RecordId.ID_HEADER, id.value("", 0));
         }
         long sentAtMs = clock.nowMs();
         try {

@@ -93,7 +93,7 @@ final class PipelineOutput {
         ProducerRecord<String, byte[]> result =
                 new ProducerRecord<>(
                         plan.topic(), null, clock.dateMs(), key, id.value(content(record), 0));
-        result.headers().add(LessonProducer.RUN_HEADER, run.getBytes(UTF_8));
+        result.headers().add(RecordId.RUN_HEADER, run.getBytes(UTF_8));
         try {
             kafka.send(
                     result,

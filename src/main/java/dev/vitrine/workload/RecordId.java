@@ -13,8 +13,16 @@ import java.util.regex.Pattern;
 /// The id of a record: its producer and its number, from 1. The record's value starts with it, so
 /// that any tool shows which record it is: `app#17`, or `app#17 2 pizzas` with its content.
 public record RecordId(String producer, long number) implements Comparable<RecordId> {
+    /// The id of a tombstone, whose value can't contain it.
+    static final String ID_HEADER = "vitrine.record";
+
+    static final String RUN_HEADER = "vitrine.run";
+
+    /// The length of the longest name of a producer.
+    static final int NAME_CHARS_MAX = 100;
+
     /// Bytes of a value that may contain an id. A character of a name has at most three.
-    private static final int ID_BYTES_MAX = 3 * ClientNames.CHARS_MAX + 20;
+    private static final int ID_BYTES_MAX = 3 * NAME_CHARS_MAX + 20;
 
     /// What follows the producer's name.
     private static final Pattern END = Pattern.compile("#(\\d{1,18})(?: |\\z)");
@@ -58,8 +66,8 @@ public record RecordId(String producer, long number) implements Comparable<Recor
 
     /// Reads the id of a record; null when no producer of this run sent it.
     static @Nullable RecordId ofRun(ConsumerRecord<byte[], byte[]> read, String run) {
-        Header header = read.headers().lastHeader(LessonProducer.RUN_HEADER);
-        Header id = read.headers().lastHeader(LessonProducer.ID_HEADER);
+        Header header = read.headers().lastHeader(RUN_HEADER);
+        Header id = read.headers().lastHeader(ID_HEADER);
         byte[] named = read.value() == null && id != null ? id.value() : read.value();
         return ofRun(header == null ? null : header.value(), named, run);
     }

@@ -22,7 +22,7 @@ public final class Workload implements AutoCloseable {
     public static final int CLIENTS_MAX = 100;
 
     /// The header that marks records of the lesson's producers.
-    public static final String RUN_HEADER = LessonProducer.RUN_HEADER;
+    public static final String RUN_HEADER = RecordId.RUN_HEADER;
 
     /// The window hides this client, see [dev.vitrine.projection.Projector].
     private static final String AUDIT_CLIENT_ID = "vitrine.audit";

@@ -1,6 +1,7 @@
 package dev.vitrine.lesson;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -13,6 +14,7 @@ import dev.vitrine.player.Player;
 import dev.vitrine.player.SnapshotFeed;
 import dev.vitrine.ui.StepsOnStage;
 import dev.vitrine.ui.draw.HeadlessDrawing;
+import dev.vitrine.ui.still.PictureFaults;
 import dev.vitrine.ui.still.ReferenceCheck;
 
 import org.junit.jupiter.api.AfterAll;
@@ -26,6 +28,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
@@ -53,6 +56,7 @@ final class LessonsTest {
     private static final ExecutorService PLAYERS = Executors.newFixedThreadPool(AT_ONCE);
     private static final Map<Lesson, Future<Outcome>> PLAYED = new LinkedHashMap<>();
     private static final Map<String, StepsOnStage> STAGES = new ConcurrentHashMap<>();
+    private static final Map<String, PictureFaults> PICTURES = new ConcurrentHashMap<>();
 
     @BeforeAll
     static void begin() {
@@ -75,10 +79,11 @@ final class LessonsTest {
             player.setTriesControls(true);
             StepsOnStage steps = new StepsOnStage(player);
             STAGES.put(lesson.id(), steps);
+            PictureFaults pictures = new PictureFaults();
+            PICTURES.put(lesson.id(), pictures);
             Outcome outcome =
                     lesson.hasReferences()
-                            ? ReferenceCheck.playOnLaptop(
-                                    player, steps, feed, SHIPPED, steps.faults()::add)
+                            ? ReferenceCheck.playOnLaptop(player, steps, feed, SHIPPED, pictures)
                             : player.play(steps);
             player.factsNotInPictures()
                     .forEach(fact -> steps.faults().add(fact.id() + " is false in its picture"));
@@ -118,7 +123,24 @@ final class LessonsTest {
                                     each.getValue().get();
                                     StepsOnStage steps = STAGES.get(each.getKey().id());
                                     assertThat(steps.faults()).isEmpty();
+                                    assertThat(PICTURES.get(each.getKey().id()).all())
+                                            .as(each.getKey().id())
+                                            .isEmpty();
                                 }));
+    }
+
+    @Test
+    void halfOfTheStepsHaveAtMostTwentyLabels() throws Exception {
+        assumeTrue(IS_WHOLE);
+        for (Future<Outcome> each : PLAYED.values()) {
+            each.get();
+        }
+        List<Integer> labels =
+                PICTURES.values().stream()
+                        .flatMap(each -> each.labels().stream())
+                        .sorted()
+                        .toList();
+        assertThat(labels.get(labels.size() / 2)).isLessThanOrEqualTo(20);
     }
 
     /// Facts do not check the answers, so this test does.

@@ -578,10 +578,10 @@ final class LedgerTest {
     void tombstoneHasItsIdInAHeader() {
         RecordId id = new RecordId("app", 1);
         ConsumerRecord<byte[], byte[]> tombstone = new ConsumerRecord<>("orders", 0, 0, null, null);
-        tombstone.headers().add(LessonProducer.RUN_HEADER, "today".getBytes(UTF_8));
+        tombstone.headers().add(RecordId.RUN_HEADER, "today".getBytes(UTF_8));
         assertThat(RecordId.ofRun(tombstone, "today")).isNull();
 
-        tombstone.headers().add(LessonProducer.ID_HEADER, id.value("", 0));
+        tombstone.headers().add(RecordId.ID_HEADER, id.value("", 0));
 
         assertThat(RecordId.ofRun(tombstone, "today")).isEqualTo(id);
     }

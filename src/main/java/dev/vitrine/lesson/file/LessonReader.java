@@ -154,7 +154,12 @@ public final class LessonReader {
         List<Step> read =
                 fields.numberedParts(
                         "steps", (step, place) -> step(step, number + "." + place, place == last));
-        return new Chapter(fields.text("title"), throughout, read);
+        return new Chapter(
+                fields.text("title"),
+                throughout,
+                read,
+                null,
+                Lesson.Picture.of(fields.text("stage")));
     }
 
     private Step step(SchemaFields fields, String number, boolean isLast) {

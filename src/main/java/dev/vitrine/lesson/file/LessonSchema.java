@@ -283,6 +283,12 @@ public final class LessonSchema {
                     "a chapter",
                     required("title", new Prose(), "The title of the chapter: a few words."),
                     field(
+                            "stage",
+                            new OneOf(List.of("grid", "cards", "topics")),
+                            "The picture of the chapter: a row for each partition, the brokers one"
+                                    + " below the other, or topics and programs without brokers."
+                                    + " Without it, the chapter gets the one that fits."),
+                    field(
                             "throughout",
                             new Items(new Part(FACT), 0, ITEMS_MAX),
                             "Facts with always or never that are checked during the whole"

@@ -135,6 +135,7 @@ public final class LessonWriter {
 
     private static void write(FieldWriter json, Chapter chapter) {
         json.put("title", chapter.title());
+        json.put("stage", chapter.picture().word());
         json.parts("throughout", chapter.throughout(), LessonWriter::write);
         json.parts("steps", chapter.steps(), LessonWriter::write);
     }

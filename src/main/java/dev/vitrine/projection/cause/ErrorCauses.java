@@ -7,11 +7,11 @@ import dev.vitrine.event.TopicPartition;
 import dev.vitrine.fault.Route;
 import dev.vitrine.projection.cause.ErrorTable.Row;
 import dev.vitrine.projection.cause.ErrorTable.Target;
-import dev.vitrine.projection.snapshot.ClientNames;
 import dev.vitrine.projection.snapshot.ClientsFold;
 import dev.vitrine.projection.snapshot.ClusterChange;
 import dev.vitrine.projection.snapshot.ClusterChange.Kind;
 import dev.vitrine.projection.snapshot.Copyable;
+import dev.vitrine.projection.snapshot.NumberedName;
 import dev.vitrine.projection.snapshot.OffsetsTopic;
 import dev.vitrine.projection.snapshot.OpenRequests;
 import dev.vitrine.projection.snapshot.SettingsFold;
@@ -137,7 +137,7 @@ final class ErrorCauses implements Copyable {
     /// The state of the cluster has nothing to do with an injected error.
     private Explained byFault(Event.ResponseSent e) {
         List<ChangeKey> keys =
-                Route.ofRequest(e.api(), ClientNames.endOf(e.clientId()), e.node()).stream()
+                Route.ofRequest(e.api(), NumberedName.endOf(e.clientId()), e.node()).stream()
                         .<ChangeKey>map(route -> new ChangeKey.ErrorChosen(route, e.error()))
                         .toList();
         return new Explained("", Reason.NONE, List.of(changes.newest(ClusterChange.UNKNOWN, keys)));

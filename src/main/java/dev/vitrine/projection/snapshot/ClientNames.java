@@ -2,7 +2,6 @@ package dev.vitrine.projection.snapshot;
 
 import dev.vitrine.event.Event;
 import dev.vitrine.event.TopicPartition;
-import dev.vitrine.fault.LinkEnd;
 import dev.vitrine.projection.snapshot.ClientsFold.Wire;
 
 import org.jspecify.annotations.Nullable;
@@ -14,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Gives each outside client a name of its own. Many have the default id of their library, so the
@@ -26,8 +24,6 @@ import java.util.stream.Stream;
 /// that tells more, for at most [#UNDECIDED_MS].
 public final class ClientNames implements Copyable {
     static final long UNDECIDED_MS = 1_000;
-
-    private static final Pattern NUMBER = Pattern.compile(" #\\d+$");
 
     private final ClientsFold cards;
     private final Map<String, ClientInstance> instances = new LinkedHashMap<>();
@@ -45,15 +41,6 @@ public final class ClientNames implements Copyable {
 
     public ClientNames(ClientsFold cards) {
         this.cards = cards;
-    }
-
-    /// How faults name the client with a name. They go by client id, and so hit all that have it.
-    public static LinkEnd endOf(String name) {
-        return LinkEnd.ofClient(clientIdOf(name));
-    }
-
-    static String clientIdOf(String name) {
-        return NUMBER.matcher(name).replaceFirst("");
     }
 
     /// Learns from an event, and returns it with names in place of client ids.

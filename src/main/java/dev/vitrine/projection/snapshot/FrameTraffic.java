@@ -85,7 +85,7 @@ public record FrameTraffic(
         }
 
         private LinkEnd end(int node) {
-            return node == Event.OUTSIDE ? ClientNames.endOf(client) : LinkEnd.of(node);
+            return node == Event.OUTSIDE ? NumberedName.endOf(client) : LinkEnd.of(node);
         }
 
         /// Whether it waits in the same queue: on the same connection, in the same direction.

@@ -78,7 +78,7 @@ public final class TopicUsesFold implements Copyable {
                         ? new TopicUse(
                                 name,
                                 name,
-                                ClientNames.clientIdOf(name),
+                                NumberedName.clientIdOf(name),
                                 false,
                                 group,
                                 writes,

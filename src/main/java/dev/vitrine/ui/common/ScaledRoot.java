@@ -11,11 +11,14 @@ import javafx.scene.transform.Scale;
 
 /// The window's root. It scales the whole content.
 ///
-/// A small window is scaled only as long as its content keeps [#WIDTH_MIN] by [#HEIGHT_MIN] pixels.
+/// A small window is scaled only as long as its content keeps [#WIDE_FROM] by [#HEIGHT_MIN] pixels.
 /// For a projector the smallest letter is at least a fiftieth of the window's height.
 public final class ScaledRoot extends Region {
+    /// Below this width the window has its narrow arrangement.
+    public static final double WIDE_FROM = 960;
+
     /// Minimum size of the content, in its own pixels.
-    public static final double WIDTH_MIN = 960;
+    public static final double WIDTH_MIN = 480;
 
     public static final double HEIGHT_MIN = 540;
 
@@ -65,7 +68,7 @@ public final class ScaledRoot extends Region {
     }
 
     public static double factor(double wanted, double smallest, double width, double height) {
-        double most = Math.max(1, Math.min(width / WIDTH_MIN, height / HEIGHT_MIN));
+        double most = Math.max(1, Math.min(width / WIDE_FROM, height / HEIGHT_MIN));
         double needed = smallest > 0 ? height * PROJECTOR_SHARE / smallest : 1;
         return Math.max(Math.min(wanted, most), needed);
     }

@@ -114,7 +114,7 @@ public final class WindowPreferences {
     }
 
     public double width() {
-        return number("width", SIDE_MIN, SIDE_MAX, WIDTH);
+        return number("width", ScaledRoot.WIDTH_MIN, SIDE_MAX, WIDTH);
     }
 
     public double height() {

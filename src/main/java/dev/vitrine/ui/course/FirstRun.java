@@ -24,11 +24,22 @@ public record FirstRun(
         lessons.setCase(options.caseNumber());
         Path lesson = options.lesson();
         Path run = options.run();
+        boolean isFirstScreen =
+                run == null
+                        && lesson == null
+                        && options.welcomes()
+                        && preferences.isFirstVisit()
+                        && lessons.library().courseId().isEmpty();
         if (run != null) {
             title.breadcrumb(() -> say("Opening %s …", run.getFileName()));
             files.open(run, sessions::playFreely);
         } else if (lesson != null ? !lessons.start(lesson, 1) : !welcomes(options)) {
             sessions.playFreely();
+        }
+        if (isFirstScreen && layout.isShown()) {
+            lessons.listAfterStart();
+        } else {
+            lessons.list();
         }
         layout.shownProperty()
                 .subscribe(

@@ -51,6 +51,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -73,6 +74,7 @@ public final class LessonLayout {
     private final Node explore;
     private final StageLayout layout = new StageLayout();
     private final DrawingView stage = new DrawingView(layout);
+    private final Supplier<List<View>> allPictures;
     private final Map<String, View> pictures = new TreeMap<>();
     private final GroupComparison comparison = new GroupComparison();
     private final LessonView view;
@@ -116,7 +118,7 @@ public final class LessonLayout {
     /// @param explore the window with all panels
     /// @param actions what the student can do beside the stage
     /// @param brokers carries out a button on a broker's card
-    /// @param pictures the views that a step can show beside the stage
+    /// @param pictures creates the views that a step can show beside the stage
     /// @param glossary opens beside the stage
     /// @param covered covers a node with the window's messages
     public LessonLayout(
@@ -126,7 +128,7 @@ public final class LessonLayout {
             LessonView.Actions actions,
             CurrentSession current,
             Consumer<DrawingAction> brokers,
-            List<View> pictures,
+            Supplier<List<View>> pictures,
             GlossaryPanel glossary,
             UnaryOperator<Node> covered) {
         this.model = model;
@@ -135,12 +137,17 @@ public final class LessonLayout {
         this.current = current;
         layout.setContents(contents);
         this.brokers = brokers;
-        pictures.forEach(each -> this.pictures.put(each.id(), each));
+        this.allPictures = pictures;
         layout.setReceived(current::received);
         stage.setId("lesson-stage");
         stage.setOnAction(this::act);
         view = new LessonView(model, actions, stage, glossary, covered);
         view.setVisible(false);
+        view.narrowProperty()
+                .subscribe(isNarrow -> {
+                    layout.setNarrow(isNarrow);
+                    stage.redraw();
+                });
         view.managedProperty().bind(view.visibleProperty());
         explore.managedProperty().bind(explore.visibleProperty());
         for (Observable each :
@@ -245,10 +252,10 @@ public final class LessonLayout {
         }
     }
 
-    private boolean showsRecords(Snapshot next, double width, double height) {
+    private int detail(Snapshot next, double width, double height) {
         return sides == null
-                ? layout.showsRecords(next, width, height, measure)
-                : sides.showsRecords(next, width, height, measure);
+                ? layout.detail(next, width, height, measure)
+                : sides.detail(next, width, height, measure);
     }
 
     public LessonView view() {
@@ -402,6 +409,9 @@ public final class LessonLayout {
         comparison.compare(groups);
         looked = compares && directive.selected() != null ? List.of(directive.selected()) : things;
         stage.pointOut(pointedOut());
+        if (pictures.isEmpty() && !directive.tab().isEmpty()) {
+            allPictures.get().forEach(each -> pictures.put(each.id(), each));
+        }
         view.showPicture(compares ? comparison : pictures.get(directive.tab()), compares);
     }
 
@@ -442,7 +452,7 @@ public final class LessonLayout {
         if (desk != null) {
             desk.show(next);
         } else if (isShown()) {
-            view.setRoom((width, height) -> showsRecords(next, width, height));
+            view.setRoom((width, height) -> detail(next, width, height));
             stage.show(next, atMs);
             view.show(next, atMs);
             if (!isPast) {

@@ -127,9 +127,28 @@ public final class Lessons {
         return chosen;
     }
 
+    /// Loads the texts of the window.
     public void begin() {
         loadTexts();
-        list();
+    }
+
+    /// Reads the list when the cluster of the first screen runs, or has failed: both need the
+    /// processor.
+    void listAfterStart() {
+        int before = readings;
+        Runnable once =
+                () -> {
+                    if (readings == before) {
+                        list();
+                    }
+                };
+        model.narrationProperty().subscribe(once);
+        model.phaseProperty()
+                .subscribe((was, now) -> {
+                    if (was == LessonModel.Phase.RUNNING) {
+                        once.run();
+                    }
+                });
     }
 
     /// Drops a list that is still being read: JavaFX cannot style the nodes of a closed window.
@@ -156,7 +175,8 @@ public final class Lessons {
                 course.in(course.languages().contains(language) ? language : LessonLibrary.ENGLISH);
         playing = null;
         catalogue.set(null);
-        begin();
+        loadTexts();
+        list();
     }
 
     public boolean isPlaying() {

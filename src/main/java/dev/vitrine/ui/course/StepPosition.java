@@ -36,25 +36,24 @@ record StepPosition(int chapter, int step) {
                 .findFirst();
     }
 
-    /// What the step that a model shows needs on the stage; empty if it has no references, or the
-    /// lesson is over. A challenge needs the same all the time.
+    /// What the step that a model shows needs on the stage; empty if the lesson is over. A
+    /// challenge needs the same all the time.
     static Optional<StepNeeds> needsIn(LessonModel model) {
         Lesson lesson = model.lessonProperty().get();
         if (lesson != null && lesson.isChallenge() && lesson.hasReferences()) {
             return Optional.of(StepNeeds.ofChallenge(lesson));
         }
-        if (lesson != null && lesson.hasReferences() && model.trial().isShown()) {
-            Chapter last = lesson.chapters().getLast();
-            return Optional.of(StepNeeds.of(last, last.steps().size() - 1).with(lesson.trial()));
+        if (lesson != null && model.trial().isShown()) {
+            return Optional.of(StepNeeds.ofTrial(lesson));
         }
         if (lesson == null || model.phaseProperty().get() != LessonModel.Phase.RUNNING) {
             return Optional.empty();
         }
         return shownIn(model)
-                .filter(step -> !step.guidance().references().isEmpty())
                 .map(_ ->
                         StepNeeds.of(
-                                lesson.chapters().get(model.chapterProperty().get() - 1),
+                                lesson,
+                                model.chapterProperty().get() - 1,
                                 model.stepProperty().get() - 1));
     }
 

@@ -55,9 +55,9 @@ public final class DrawingBuilder {
         return elements.size();
     }
 
-    /// The shapes so far that may touch an area.
-    public Stream<Shape> shapesAt(Box area) {
-        return shapes.stream().filter(shape -> shape.reaches(area));
+    /// The shapes so far.
+    List<Shape> shapes() {
+        return shapes;
     }
 
     public double width(String text, TextStyle style) {

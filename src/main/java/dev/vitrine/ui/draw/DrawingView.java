@@ -259,6 +259,7 @@ public final class DrawingView extends Region {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // A source gives the same object while nothing changes.
     private void drawIfOutdated() {
         double width = getWidth();
         double height = getHeight();
@@ -270,6 +271,9 @@ public final class DrawingView extends Region {
         drawing = drawingAt(width, height);
         scrollY = Math.clamp(scrollY, 0, Math.max(0, drawing.height() - height));
         canvas.show(before, drawing, look(width, height));
+        if (drawing == before) {
+            return;
+        }
         if (getAccessibleText() == null || focusedElement == null) {
             setAccessibleText(source.describe(snapshot));
         }

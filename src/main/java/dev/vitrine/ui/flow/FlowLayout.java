@@ -4,7 +4,9 @@ import static dev.vitrine.text.Texts.say;
 import static dev.vitrine.ui.draw.NumberFormats.grouped;
 
 import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.TopicView;
+import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawingBuilder;
@@ -13,15 +15,20 @@ import dev.vitrine.ui.draw.DrawingSource;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.TextMeasure;
 import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.log.LogDrawing;
 import dev.vitrine.ui.stage.RecordContents;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// Draws topics and programs in three columns: programs that only write, the topics, and programs
 /// that read. What a program writes lies below what it reads, so a cycle needs no special case. The
@@ -52,7 +59,18 @@ public final class FlowLayout implements DrawingSource {
     private RecordContents contents = RecordContents.NONE;
     private Findings findings = Findings.NONE;
     private Predicate<DrawnElement> onPress = element -> false;
+    private @Nullable LogWords words;
     private boolean isWaiting;
+    private List<Program> coming = List.of();
+
+    /// Writes the words of a lesson at a log.
+    public interface LogWords {
+        /// @param line is free below the offsets
+        void add(PartitionView partition, LogDrawing log, Box line);
+
+        /// How long the logs of a topic will get.
+        long expected(String topic);
+    }
 
     /// @param foot the height at the bottom left that stays free, for controls that lie over the
     ///   drawing
@@ -63,6 +81,29 @@ public final class FlowLayout implements DrawingSource {
     /// @param contents the records in the logs
     public void setContents(RecordContents contents) {
         this.contents = contents;
+    }
+
+    /// Gives each log a line for words.
+    public void setWords(LogWords words) {
+        this.words = words;
+    }
+
+    /// Gives a program that a lesson will start a card already, so that no other card moves then.
+    public void await(String name, String group, List<String> writes, List<String> reads) {
+        coming =
+                Stream.concat(
+                                coming.stream(),
+                                Stream.of(
+                                        new Program(
+                                                name,
+                                                name,
+                                                Program.Kind.PLAIN,
+                                                group,
+                                                List.of(),
+                                                writes,
+                                                reads,
+                                                false)))
+                        .toList();
     }
 
     /// The caller redraws the picture.
@@ -106,12 +147,26 @@ public final class FlowLayout implements DrawingSource {
     @Override
     public Drawing draw(DrawingInput input, TextMeasure measure) {
         DrawingBuilder drawing = new DrawingBuilder(measure);
-        List<Program> programs = Programs.of(input.snapshot(), findings.own());
+        return drawing.drawing(input.width(), draw(drawing, input));
+    }
+
+    /// @return the height of the picture
+    public double draw(DrawingBuilder drawing, DrawingInput input) {
+        List<Program> programs = new ArrayList<>(Programs.of(input.snapshot(), findings.own()));
+        for (Program next : coming) {
+            if (programs.stream()
+                    .noneMatch(each ->
+                            each.has(new Subject.OfClient(next.id()))
+                                    || (!next.group().isEmpty()
+                                            && each.group().equals(next.group())))) {
+                programs.add(next);
+            }
+        }
         List<TopicView> topics = TopicOrder.of(input.snapshot(), programs);
         if (topics.isEmpty()) {
             isWaiting = false;
             drawing.emptyMessage(input.width(), input.height(), say("No topics yet"));
-            return drawing.drawing(input.width(), input.height());
+            return input.height();
         }
         List<Program> shown =
                 programs.stream()
@@ -121,7 +176,7 @@ public final class FlowLayout implements DrawingSource {
                         .limit(PROGRAMS_MAX)
                         .toList();
         long version = contents.version();
-        Sheet sheet = new Sheet(drawing, input, contents, findings, shown);
+        Sheet sheet = new Sheet(drawing, input, contents, findings, shown, words);
         double bottom = draw(sheet, topics.stream().limit(TOPICS_MAX).toList());
         if (topics.size() > TOPICS_MAX || programs.size() > PROGRAMS_MAX) {
             String more =
@@ -141,7 +196,7 @@ public final class FlowLayout implements DrawingSource {
         }
         isWaiting = contents.ask() || contents.version() != version;
         double height = bottom + Math.max(foot, MARGIN);
-        return drawing.drawing(input.width(), Math.max(input.height(), height));
+        return Math.max(input.height(), height);
     }
 
     /// @return the lower edge of the lowest card

@@ -4,6 +4,7 @@ import static dev.vitrine.text.Texts.say;
 import static dev.vitrine.ui.draw.NumberFormats.grouped;
 
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.Sign;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.projection.snapshot.Snapshot.Lag;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
@@ -12,8 +13,10 @@ import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.run.RecordRow;
 import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.log.DeletedPlaces;
 import dev.vitrine.ui.log.EmptyPlaces;
@@ -38,6 +41,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /// One partition on the card of its topic: the leader's log, and below it the committed offsets.
 final class PartitionRow {
@@ -101,13 +105,44 @@ final class PartitionRow {
         group.lags().stream()
                 .filter(lag -> lag.id().equals(partition.id()))
                 .forEach(lag -> readers.add(new Reader(group, lag, program)));
+        if (sheet.words() != null
+                && program.reads().contains(id().topic())
+                && readers.stream().noneMatch(each -> each.program.equals(program))) {
+            // A group without members and commits has no lags.
+            readers.add(
+                    new Reader(
+                            group,
+                            new Lag(id(), Lag.UNKNOWN, partition.highWatermark(), Lag.UNKNOWN, ""),
+                            program));
+        }
     }
 
     double height(Density density) {
         return density.cellHeight()
                 + (density.hasOffsets() ? OFFSETS : 2)
-                + (readers.size() + marks.size()) * MarkNames.LINE
+                + (lines() + marks.size()) * MarkNames.LINE
+                + wordsHeight()
                 + BELOW;
+    }
+
+    /// In a lesson a reader has its line before it starts.
+    private long lines() {
+        return sheet.words() == null
+                ? readers.size()
+                : Math.clamp(
+                        sheet.programs().stream()
+                                .filter(each -> each.reads().contains(id().topic()))
+                                .count(),
+                        readers.size(),
+                        GROUPS_MAX);
+    }
+
+    private double wordsHeight() {
+        return sheet.words() == null ? 0 : DrawingBuilder.PILL_HEIGHT;
+    }
+
+    private Subject replica() {
+        return new Subject.OfReplica(id().topic(), id().partition(), partition.leader());
     }
 
     /// How many cells the log needs.
@@ -199,6 +234,25 @@ final class PartitionRow {
             writeOffsets(row, track);
         }
         double top = cells.bottom() + (density.hasOffsets() ? OFFSETS : 2);
+        FlowLayout.LogWords words = sheet.words();
+        if (words != null) {
+            words.add(partition, drawn, new Box(room.x(), top, room.width(), wordsHeight()));
+            sheet.drawing()
+                    .sign(
+                            row.id("log"),
+                            "",
+                            room,
+                            new SignMeaning(null, List.of(subject()), null, Ink.hueText(hue)));
+            if (density.hasOffsets()) {
+                sheet.drawing()
+                        .sign(
+                                row.id("offsets"),
+                                "",
+                                new Box(room.x(), cells.bottom(), room.width(), OFFSETS),
+                                SignMeaning.of(Sign.OFFSETS, Ink.ACCENT, replica()));
+            }
+            top += wordsHeight();
+        }
         Box lines = new Box(room.x(), top, room.width(), room.bottom() - BELOW - top);
         MarkNames names = new MarkNames(sheet.drawing(), lines, Sheet.CARD, TextStyle.NAME);
         marks.forEach(mark -> draw(mark, track, names));
@@ -274,14 +328,39 @@ final class PartitionRow {
                         readers.size() > 1 ? name + ": " + text : text,
                         ClientColours.ink(reader.group),
                         new Subject.OfGroup(reader.group.name()));
-        write(words, lag.committed() < 0 ? "" : MarkNames.COMMITTED, lag.committed(), track, names);
+        Box box =
+                write(
+                        words,
+                        lag.committed() < 0 ? "" : MarkNames.COMMITTED,
+                        lag.committed(),
+                        track,
+                        names);
+        List<Subject> about =
+                Stream.concat(reader.program.about().stream(), Stream.of(replica())).toList();
+        for (Sign sign :
+                box == null || sheet.words() == null
+                        ? List.<Sign>of()
+                        : List.of(Sign.COMMITTED, Sign.LAG)) {
+            sheet.drawing()
+                    .sign(
+                            sign.word() + "-of-" + words.id,
+                            text,
+                            box,
+                            new SignMeaning(sign, about, null, words.ink)
+                                    .at(
+                                            lag.committed(),
+                                            sign == Sign.LAG
+                                                    ? lag.highWatermark()
+                                                    : lag.committed() + 1));
+        }
     }
 
     /// @param subject what a click selects
     private record Words(String id, String text, Ink ink, @Nullable Subject subject) {}
 
     /// A sign points at the cell of its offset. An offset that has no place has no sign.
-    private void write(Words words, String sign, long offset, LogTrack track, MarkNames names) {
+    private @Nullable Box write(
+            Words words, String sign, long offset, LogTrack track, MarkNames names) {
         OffsetWindow window = track.window();
         boolean hasPlace = !sign.isEmpty() && window.showsEdge(offset);
         double x = hasPlace ? place(offset, track) : track.box().x();
@@ -300,6 +379,7 @@ final class PartitionRow {
                                     box,
                                     words.subject));
         }
+        return box;
     }
 
     /// The middle of a record's cell. The place after the last record is close to that record.

@@ -4,6 +4,7 @@ import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.projection.snapshot.TopicUse;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Clients that belong together, and have one card.
 ///
@@ -43,6 +44,15 @@ record Program(
                 .<Subject>map(use -> new Subject.OfClient(use.client()))
                 .findFirst()
                 .orElse(new Subject.OfCluster());
+    }
+
+    /// Its group and its clients.
+    List<Subject> about() {
+        return Stream.<Subject>concat(
+                        Stream.of(group).filter(name -> !name.isEmpty()).map(Subject.OfGroup::new),
+                        (clients.isEmpty() ? Stream.of(id) : clients.stream().map(TopicUse::client))
+                                .map(Subject.OfClient::new))
+                .toList();
     }
 
     /// Whether something is the program or a part of it.

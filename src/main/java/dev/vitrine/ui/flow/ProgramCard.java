@@ -11,6 +11,7 @@ import dev.vitrine.projection.snapshot.Snapshot.Produced;
 import dev.vitrine.projection.snapshot.TopicUse;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.stage.ClientColours;
 import dev.vitrine.ui.stage.ClientIcon;
@@ -75,7 +76,7 @@ final class ProgramCard {
         }
         if (!program.group().isEmpty() && !program.group().equals(program.title())) {
             fact(say("group %s", program.group()), Ink.MUTED);
-        } else if (group != null && !group.members().isEmpty()) {
+        } else if (group != null && group.members().size() > (sheet.words() == null ? 0 : 1)) {
             fact(say("a group of %s {consumer|consumers}", group.members().size()), Ink.MUTED);
         }
         List<Consumed> read =
@@ -167,13 +168,14 @@ final class ProgramCard {
         sheet.drawing()
                 .add(
                         new DrawnElement(
-                                "program-" + program.id(),
-                                DrawnElement.Role.CLIENT,
-                                program.title(),
-                                program.isHere() ? "RUNNING" : "GONE",
-                                tip(),
-                                box,
-                                program.subject()));
+                                        "program-" + program.id(),
+                                        DrawnElement.Role.CLIENT,
+                                        program.title(),
+                                        program.isHere() ? "RUNNING" : "GONE",
+                                        tip(),
+                                        box,
+                                        program.subject())
+                                .with(new SignMeaning(null, program.about(), null, ink())));
     }
 
     /// Says beside a straight arrow why Kafka Streams writes there, if the card has room.

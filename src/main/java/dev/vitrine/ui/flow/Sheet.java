@@ -11,17 +11,22 @@ import dev.vitrine.ui.stage.RecordContents;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
 /// What all parts of one drawing need.
+///
+/// @param words null unless it is the stage of a lesson
 record Sheet(
         DrawingBuilder drawing,
         DrawingInput input,
         RecordContents contents,
         Findings findings,
-        List<Program> programs) {
+        List<Program> programs,
+        FlowLayout.@Nullable LogWords words) {
     /// The background of cards.
     static final Tint CARD = Tint.of(Ink.CARD);
 

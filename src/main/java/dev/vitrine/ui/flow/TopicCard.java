@@ -30,6 +30,8 @@ final class TopicCard {
     private static final double NAME_X = 16;
     private static final double NUMBERS = 24;
     private static final double FOOT = 3;
+    private static final double LESSON_PITCH_MIN = 34;
+    private static final double LESSON_PITCH_MAX = 84;
     private static final int EXPLANATION_LINES_MAX = 4;
 
     private final Sheet sheet;
@@ -126,7 +128,14 @@ final class TopicCard {
     private double pitch(double width, Density density) {
         List<RecordRow> records = rows.stream().flatMap(row -> row.records().stream()).toList();
         long count = rows.stream().mapToLong(PartitionRow::count).max().orElse(0);
-        return CellWidths.pitch(sheet.drawing(), records, count, width, density);
+        FlowLayout.LogWords words = sheet.words();
+        // In a lesson the cells keep their width while records come.
+        return words == null
+                ? CellWidths.pitch(sheet.drawing(), records, count, width, density)
+                : Math.clamp(
+                        Math.floor(width / Math.max(1, Math.max(count, words.expected(name())))),
+                        LESSON_PITCH_MIN,
+                        LESSON_PITCH_MAX);
     }
 
     private void header(Box box) {

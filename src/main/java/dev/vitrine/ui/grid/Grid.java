@@ -11,6 +11,7 @@ import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.sign.Note;
+import dev.vitrine.ui.sign.Place;
 import dev.vitrine.ui.sign.Placer;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Palette;
@@ -37,7 +38,7 @@ public record Grid(
     static final double RADIUS = 12;
 
     private static final double RACK_AIR = 3;
-    private static final Tint RACK = Tint.mix(Ink.FAINT, 0.14, Ink.STAGE);
+    private static final Tint RACK = Tint.mix(Ink.FAINT, 0.26, Ink.STAGE);
 
     public void draw() {
         racks();
@@ -91,16 +92,12 @@ public record Grid(
                 nodes.stream().<Subject>map(it -> new Subject.OfNode(it.id())).toList();
         SignMeaning meaning = new SignMeaning(Sign.RACK, about, null, Ink.TEXT);
         Box inner = GridFrame.inner(line);
-        List<String> forms =
-                List.of(say("rack %s", name), above.fit(name, inner.width() - 1, TextStyle.STRONG));
+        String[] forms = {
+            say("rack %s", name), above.fit(name, inner.width() - 1, TextStyle.STRONG)
+        };
         placer.add(
-                new Note(
-                        "rack-" + name,
-                        forms,
-                        Note.Look.STRONG,
-                        meaning,
-                        scene.isNamed(meaning),
-                        ""),
-                List.of(Placer.Place.leftIn(inner, RACK)));
+                Note.of("rack-" + name, Note.Look.STRONG, meaning, forms)
+                        .named(scene.isNamed(meaning)),
+                List.of(Place.leftIn(inner, RACK)));
     }
 }

@@ -38,6 +38,8 @@ public final class GridFrame {
     private static final double FOOT = 24;
     private static final double TALL_FOOT = 42;
     private static final double LABEL_MIN = 90;
+    private static final double NARROW = 520;
+    private static final double NARROW_LABEL_MIN = 58;
 
     private static final double LABEL_SHARE_MAX = 0.16;
     private static final double GROUP_MIN = 116;
@@ -98,7 +100,11 @@ public final class GridFrame {
         this.area = area;
         this.level = level;
         this.lines = lines;
-        this.brokers = scene.brokers().stream().sorted(Comparator.comparing(this::rack)).toList();
+        List<String> racks = scene.brokers().stream().map(this::rack).toList();
+        this.brokers =
+                scene.brokers().stream()
+                        .sorted(Comparator.comparing(node -> racks.indexOf(rack(node))))
+                        .toList();
         this.labelWidth = labelWidth(measure);
         double spare = area.width() - labelWidth - brokers.size() * (BROKER_GOOD + GAP);
         this.columnsMax = Math.clamp((long) (spare / (GROUP_MIN + GAP)), 1, GROUP_COLUMNS_MAX);
@@ -153,12 +159,13 @@ public final class GridFrame {
     }
 
     private double labelWidth(TextMeasure measure) {
-        double widest = LABEL_MIN;
+        double least = area.width() < NARROW ? NARROW_LABEL_MIN : LABEL_MIN;
+        double widest = least;
         for (TopicView topic : scene.topics()) {
             String name = topic.name() + (isTall() ? "-" + topic.partitions().size() : "");
             widest = Math.max(widest, measure.width(name, RowLabels.STYLE) + GAP);
         }
-        double most = Math.max(LABEL_MIN, area.width() * LABEL_SHARE_MAX);
+        double most = Math.max(least, area.width() * LABEL_SHARE_MAX);
         return Math.ceil(Math.min(widest, most)) + BUS + 2 * GAP;
     }
 
@@ -334,6 +341,10 @@ public final class GridFrame {
                         (span.first() == 0 ? rowsTop() : own.getFirst().top()) - top,
                         own,
                         new Box(x, bottom - foot(), groupWidth(), foot())));
+    }
+
+    Box area() {
+        return area;
     }
 
     public ZoomLevel level() {

@@ -17,6 +17,7 @@ public record GridRow(List<PartitionView> partitions, double top, double height,
     static final double TALL_MIN = 48;
 
     private static final double SECOND_LINE_FROM = 70;
+    private static final double THIRD_LINE_FROM = 112;
     private static final double LINE = DrawingBuilder.PILL_HEIGHT;
     private static final double AIR = 3;
     private static final double CELL_MAX = 40;
@@ -38,9 +39,13 @@ public record GridRow(List<PartitionView> partitions, double top, double height,
         return isTall && height >= SECOND_LINE_FROM;
     }
 
+    private boolean hasThirdLine() {
+        return isTall && height >= THIRD_LINE_FROM;
+    }
+
     /// The height of a tall row without its cells.
     private double around() {
-        return LINE + 2 * AIR + (hasSecondLine() ? LINE + AIR : 0);
+        return LINE + 2 * AIR + (hasSecondLine() ? LINE + AIR : 0) + (hasThirdLine() ? LINE : 0);
     }
 
     private double cellHeight() {
@@ -78,5 +83,17 @@ public record GridRow(List<PartitionView> partitions, double top, double height,
     /// The line below the cells, if the row has one.
     Box secondLine(Box column) {
         return new Box(column.x(), cellTop() + cellHeight() + 1, column.width(), LINE);
+    }
+
+    /// The lines for words at records, the best first.
+    List<Box> lines(Box column) {
+        Box second = secondLine(column);
+        if (hasThirdLine()) {
+            return List.of(
+                    new Box(second.x(), second.bottom(), second.width(), LINE),
+                    words(column),
+                    second);
+        }
+        return hasSecondLine() ? List.of(words(column), second) : List.of(words(column));
     }
 }

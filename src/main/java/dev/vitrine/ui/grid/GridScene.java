@@ -66,8 +66,10 @@ public interface GridScene {
 
     /// What is worth saying about a replica, the most important first.
     ///
+    /// @param row null if no records are shown
     /// @param cells those that are shown
-    List<Note> notes(NodeView node, PartitionView partition, List<Cell> cells);
+    List<Note> notes(
+            NodeView node, PartitionView partition, @Nullable LogRow row, List<Cell> cells);
 
     /// What is worth saying about a partition, below its name.
     List<Note> notes(PartitionView partition);

@@ -7,7 +7,6 @@ import dev.vitrine.ui.draw.Route;
 import dev.vitrine.ui.draw.Route.Point;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.log.OffsetWindow;
-import dev.vitrine.ui.sign.Placer;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 
@@ -45,7 +44,7 @@ public final class GridWires {
         this.writers = writers;
     }
 
-    public void draw(DrawingBuilder drawing, Placer placer) {
+    public void draw(DrawingBuilder drawing) {
         for (GridFrame.TopicPlace topic : frame.topics()) {
             boolean isWritten = false;
             for (Writer writer : writers) {
@@ -67,7 +66,7 @@ public final class GridWires {
             }
             for (GridRow row : topic.rows()) {
                 if (row.isTall() && !row.isFolded()) {
-                    lanes(drawing, placer, row, isWritten);
+                    lanes(drawing, row, isWritten);
                 } else {
                     guide(drawing, row, isWritten);
                 }
@@ -80,11 +79,31 @@ public final class GridWires {
         double x = frame.busX();
         double y = joinY(writer, topic);
         Tint tint = writer.isRefused ? Tint.of(Ink.DANGER) : BUS;
-        drawing.add(
-                new Shape.Wire(card.right(), card.centreY(), x, y, WIDTH, tint, Shape.Dash.SOLID));
+        if (isAbove(writer)) {
+            path(drawing, fromCard(writer, topic), tint, Shape.Dash.SOLID);
+        } else {
+            drawing.add(
+                    new Shape.Wire(
+                            card.right(), card.centreY(), x, y, WIDTH, tint, Shape.Dash.SOLID));
+        }
         if (writer.isRefused) {
             drawing.add(new Shape.Line(x, y - 2 * INSET, x, y + 2 * INSET, 2 * WIDTH, tint));
         }
+    }
+
+    private boolean isAbove(Writer writer) {
+        return writer.card.right() > frame.busX();
+    }
+
+    private List<Point> fromCard(Writer writer, GridFrame.TopicPlace topic) {
+        Box card = writer.card;
+        Point join = new Point(frame.busX(), joinY(writer, topic));
+        double x = card.right() - GridFrame.BUS;
+        double y = frame.area().y() - INSET;
+        return isAbove(writer)
+                ? List.of(
+                        new Point(x, card.bottom()), new Point(x, y), new Point(join.x(), y), join)
+                : List.of(new Point(card.right(), card.centreY()), join);
     }
 
     private static double joinY(Writer writer, GridFrame.TopicPlace topic) {
@@ -114,7 +133,7 @@ public final class GridWires {
         }
     }
 
-    private void lanes(DrawingBuilder drawing, Placer placer, GridRow row, boolean isWritten) {
+    private void lanes(DrawingBuilder drawing, GridRow row, boolean isWritten) {
         int leader = row.partition().leader();
         if (!frame.hasColumn(leader)) {
             return;
@@ -124,15 +143,11 @@ public final class GridWires {
             List<Point> way = in(row, leader, frame.busX());
             Tint tint = isUp ? tint(row, SHARE) : Tint.of(Ink.DANGER);
             path(drawing, way, tint, isUp ? Shape.Dash.SOLID : Shape.Dash.DASHED);
-            Point end = way.getLast();
-            placer.take(Box.around(end.x(), row.laneIn(), end.x(), end.y(), 1));
         }
         double x = readersX(row);
         if (isUp && x > 0 && row.hasSecondLine()) {
             List<Point> way = out(row, leader, x);
             path(drawing, way, tint(row, SHARE), Shape.Dash.SOLID);
-            Point start = way.getFirst();
-            placer.take(Box.around(start.x(), start.y(), start.x(), row.laneOut(), 1));
         }
     }
 
@@ -194,8 +209,7 @@ public final class GridWires {
             for (Writer writer : writers) {
                 if (writer.name.equals(client) && topic.topic().name().equals(id.topic())) {
                     List<Point> way = new ArrayList<>();
-                    way.add(new Point(writer.card.right(), writer.card.centreY()));
-                    way.add(new Point(frame.busX(), joinY(writer, topic)));
+                    way.addAll(fromCard(writer, topic));
                     way.addAll(in(row, broker, frame.busX()));
                     return Route.through(way);
                 }

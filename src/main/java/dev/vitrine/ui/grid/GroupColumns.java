@@ -11,8 +11,8 @@ import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.grid.Readers.Member;
 import dev.vitrine.ui.grid.Readers.Reading;
 import dev.vitrine.ui.sign.Note;
+import dev.vitrine.ui.sign.Place;
 import dev.vitrine.ui.sign.Placer;
-import dev.vitrine.ui.sign.Placer.Place;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 
@@ -260,6 +260,5 @@ final class GroupColumns {
     private void write(Box line, String text, TextStyle style, Ink ink, Tint on) {
         Shape.Label label = drawing.line(line.x(), line.centreY(), text, style, Tint.of(ink), on);
         drawing.add(label);
-        placer.take(label.box());
     }
 }

@@ -8,7 +8,7 @@ import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.grid.Readers.Reading;
 import dev.vitrine.ui.sign.Note;
-import dev.vitrine.ui.sign.Placer.Place;
+import dev.vitrine.ui.sign.Place;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 
@@ -153,6 +153,5 @@ final class LagBars {
                     new Box(room.x(), room.y(), Math.max(2, Math.floor(lag * unit)), room.height());
             grid.above().add(new Shape.Plate(bar, 2, hue, null, 0, Shape.Dash.SOLID));
         }
-        grid.placer().take(new Box(room.x(), room.y(), lag * unit, room.height()));
     }
 }

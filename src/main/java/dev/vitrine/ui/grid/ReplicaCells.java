@@ -8,7 +8,6 @@ import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
-import dev.vitrine.projection.snapshot.Snapshot.Range;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.Box;
@@ -24,7 +23,9 @@ import dev.vitrine.ui.log.LogTrack;
 import dev.vitrine.ui.log.OffsetWindow;
 import dev.vitrine.ui.log.ReplicaRole;
 import dev.vitrine.ui.log.Signs;
+import dev.vitrine.ui.sign.LogSite;
 import dev.vitrine.ui.sign.Note;
+import dev.vitrine.ui.sign.Place;
 import dev.vitrine.ui.sign.Placer;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Palette;
@@ -35,6 +36,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -145,17 +147,21 @@ final class ReplicaCells {
         if (shown.isEmpty()) {
             noRecords(node, log == null ? 0 : partition.logEnd() - log.logEndOffset(), cells);
         }
-        for (Note note : scene.notes(node, partition, shown)) {
-            Range at = note.meaning().offsets();
-            // News stands at the right, so that the word for the role keeps its place.
-            double edge = note.look() == Note.Look.FILLED_PILL ? cells.right() : cells.x();
-            double x = at == null ? edge : window.x(at.from());
-            List<Placer.Place> places = new ArrayList<>();
-            places.add(new Placer.Place(row.words(cells), x, on));
-            if (row.hasSecondLine()) {
-                places.add(new Placer.Place(row.secondLine(cells), x, on));
+        // What is true of the only replica is true of the partition, and may stand at its name.
+        List<Box> names =
+                partition.replicas().size() == 1
+                        ? List.of(row.words(cells), row.secondLine(frame.labels()))
+                        : List.of(row.words(cells));
+        // The word for the leader never gives way.
+        for (Note note : scene.notes(node, partition, drawn == null ? null : drawn.row(), shown)) {
+            if (drawn == null) {
+                placer.add(note, List.of(Place.leftIn(names.getFirst(), on)));
+            } else {
+                new LogSite(drawn, names, row.lines(cells), Map.of())
+                        .add(
+                                placer,
+                                note.named(note.isNamed() || note.meaning().sign() == Sign.LEADER));
             }
-            placer.add(note, places);
         }
         if (log != null && partition.leader() == node.id() && !row.hasSecondLine()) {
             lastOffset(log, window, row.words(cells), on);
@@ -195,14 +201,13 @@ final class ReplicaCells {
             double x =
                     window.x(last) + (window.cellWidth() - drawing.width(text, TextStyle.BODY)) / 2;
             placer.add(
-                    new Note(
-                            "offsets-" + log.id() + "@" + log.node(),
-                            List.of(text),
-                            Note.Look.QUIET,
-                            meaning,
-                            isNamed,
-                            ""),
-                    List.of(new Placer.Place(line, x, on)));
+                    Note.of(
+                                    "offsets-" + log.id() + "@" + log.node(),
+                                    Note.Look.QUIET,
+                                    meaning,
+                                    text)
+                            .named(isNamed),
+                    List.of(new Place(line, x, on)));
         }
     }
 
@@ -227,7 +232,7 @@ final class ReplicaCells {
             boxes.add(new Box(x, line.y(), width, line.height()));
         }
         Box all = Box.union(boxes);
-        placer.take(all);
+        placer.taken().reserve(all);
         Subject replica = new Subject.OfReplica(log.id().topic(), log.id().partition(), log.node());
         SignMeaning meaning = SignMeaning.of(Sign.OFFSETS, Ink.ACCENT, replica);
         if (scene.isNamed(meaning)) {
@@ -292,7 +297,7 @@ final class ReplicaCells {
                 };
         ReplicaView log = partition.log(node.id());
         String number = log == null || isDot ? "" : grouped(log.logEndOffset());
-        words(scene.notes(node, partition, List.of()), number, box, ink, fill);
+        words(scene.notes(node, partition, null, List.of()), number, box, ink, fill);
     }
 
     /// A low cell has room for one note. The number gives way only to a loss, and to a note that a

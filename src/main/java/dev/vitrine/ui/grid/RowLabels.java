@@ -12,7 +12,7 @@ import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.sign.Note;
-import dev.vitrine.ui.sign.Placer;
+import dev.vitrine.ui.sign.Place;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 
@@ -104,10 +104,17 @@ record RowLabels(Grid grid) {
             grid.placer()
                     .add(
                             note,
-                            List.of(
-                                    row.isTall()
-                                            ? Placer.Place.rightIn(line, ON)
-                                            : Placer.Place.leftIn(line, ON)));
+                            row.isTall()
+                                    ? List.of(
+                                            Place.rightIn(line, ON),
+                                            Place.rightIn(
+                                                    new Box(
+                                                            line.x(),
+                                                            line.bottom(),
+                                                            line.width(),
+                                                            LINE),
+                                                    ON))
+                                    : List.of(Place.leftIn(line, ON)));
         }
         if (grid.scene().isExplored()) {
             drawing.add(
@@ -127,7 +134,6 @@ record RowLabels(Grid grid) {
         double x = grid.frame().labels().right() - grid.above().width(text, STYLE);
         Shape.Label label = grid.above().line(x, y, text, STYLE, Tint.of(ink), ON);
         grid.above().add(label);
-        grid.placer().take(label.box());
         return label.box();
     }
 }

@@ -39,6 +39,7 @@ final class AnswerGrid extends GridPane {
             ShownQuestion asked, boolean isNarrow, @Nullable Long selected, LongConsumer select) {
         this.asked = asked;
         List<Choice> choices = asked.choices();
+        getStyleClass().add("v-answers");
         setHgap(GAP);
         setVgap(GAP);
         int longest = choices.stream().mapToInt(each -> each.text().length()).max().orElse(0);

@@ -40,6 +40,7 @@ final class LessonHeader extends HBox {
     private final Button explore = new Button();
     private final MenuButton language = new MenuButton();
     private final MenuButton look = new MenuButton();
+    private boolean isNarrow;
 
     LessonHeader(LessonModel model, LessonView.Actions actions) {
         this.model = model;
@@ -92,6 +93,12 @@ final class LessonHeader extends HBox {
         arrange();
     }
 
+    /// A narrow header leaves out what is for teachers, the speed and the steps.
+    void setNarrow(boolean isNarrow) {
+        this.isNarrow = isNarrow;
+        arrange();
+    }
+
     MenuButton language() {
         return language;
     }
@@ -123,7 +130,8 @@ final class LessonHeader extends HBox {
         checks.setText(say("Checks"));
         words.setText(say("Words"));
         present.setText(say("Present"));
-        show(present, welcome == null);
+        show(present, welcome == null && !isNarrow);
+        show(progress, !isNarrow);
         show(language, welcome != null);
         explore.setText(say("Explore freely"));
         Challenge challenge = model.challenge().challenge();
@@ -139,8 +147,21 @@ final class LessonHeader extends HBox {
         show(startOver, challenge != null);
         show(
                 checks,
-                model.phaseProperty().get() != Phase.IDLE && welcome == null && challenge == null);
-        show(halfSpeed, welcome == null && challenge == null && model.diagnosis().played() == null);
+                model.phaseProperty().get() != Phase.IDLE
+                        && welcome == null
+                        && challenge == null
+                        && !isNarrow);
+        show(
+                halfSpeed,
+                welcome == null
+                        && challenge == null
+                        && model.diagnosis().played() == null
+                        && !isNarrow);
+        boolean isPlain =
+                welcome == null && challenge == null && model.diagnosis().played() == null;
+        show(title, isPlain || !isNarrow);
+        show(words, isPlain || !isNarrow);
+        show(explore, challenge == null || !isNarrow);
     }
 
     private static void show(Node node, boolean shown) {

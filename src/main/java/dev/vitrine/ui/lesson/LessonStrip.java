@@ -17,6 +17,8 @@ import dev.vitrine.ui.model.ShownQuestion;
 import dev.vitrine.ui.panel.PanelParts;
 
 import javafx.beans.Observable;
+import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.geometry.Insets;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
@@ -54,6 +56,7 @@ final class LessonStrip extends Strip {
     private final VBox last = new VBox();
 
     private final TextField number = new TextField();
+    private final BooleanProperty stacked = new SimpleBooleanProperty(this, "stacked");
 
     /// What it shows; it is only rebuilt when this changes.
     private @Nullable List<@Nullable Object> shown;
@@ -124,15 +127,28 @@ final class LessonStrip extends Strip {
         HBox.setHgrow(last, Priority.ALWAYS);
         VBox.setVgrow(text, Priority.ALWAYS);
         VBox column = new VBox(BOTTOM_GAP, text, bottom);
+        text.getStyleClass().add(LessonStyles.STEP_TEXT);
+        stacked.subscribe((before, isStacked) -> {
+            review.showSlider(!isStacked);
+            bottom.getChildren().setAll(isStacked ? List.of(review) : List.of(review, last));
+            column.getChildren()
+                    .setAll(isStacked ? List.of(text, last, bottom) : List.of(text, bottom));
+            shown = null;
+            arrange();
+        });
         for (Observable each :
                 List.of(
                         model.references().outputsProperty(),
+                        stacked,
                         main.widthProperty(),
                         main.heightProperty(),
                         last.getChildren())) {
             each.subscribe(() -> makeRoomForOutput(column, bottom));
         }
         widthProperty().subscribe((before, now) -> arrange());
+        widthProperty().subscribe(this::fit);
+        minHeightProperty().subscribe(this::fit);
+        main.widthProperty().subscribe(this::fit);
         return column;
     }
 
@@ -179,6 +195,7 @@ final class LessonStrip extends Strip {
                 KeptFocus.onTerm(text, welcome == null ? parts(asked, turn) : parts(welcome, turn));
         last.getChildren().setAll(welcome == null ? lastPart(asked, turn) : List.of());
         PanelParts.show(last, !last.getChildren().isEmpty());
+        fit();
         if (isNewQuestion && asked.choices().isEmpty()) {
             number.clear();
             // Beside the panels, the user may be typing into a form.
@@ -190,6 +207,27 @@ final class LessonStrip extends Strip {
             requestFocus();
         }
         setAccessibleText(spoken() + " " + main.getText() + ": " + keyHint.getText() + ".");
+    }
+
+    @Override
+    void stack(boolean isStacked) {
+        stacked.set(isStacked);
+    }
+
+    /// A long text gets smaller letters, so that the stage keeps its size. The strip grows only if
+    /// the smallest ones do not fit.
+    private void fit() {
+        if (isNarrow || getScene() == null || getWidth() <= 0) {
+            return;
+        }
+        getStyleClass().removeAll(LessonStyles.TIGHTER);
+        for (String style : LessonStyles.TIGHTER) {
+            applyCss();
+            if (computePrefHeight(getWidth()) <= getMinHeight()) {
+                return;
+            }
+            getStyleClass().add(style);
+        }
     }
 
     private boolean isPart(@Nullable Node owner) {
@@ -268,11 +306,13 @@ final class LessonStrip extends Strip {
 
     /// An output needs the whole width. Then only the bottom line leaves room for the button.
     private void makeRoomForOutput(VBox column, HBox bottom) {
-        boolean isWide = hasOutput();
+        boolean isWide = hasOutput() || stacked.get();
         setColumnSpan(column, isWide ? 2 : 1);
         bottom.setPadding(new Insets(0, isWide ? main.getWidth() + getHgap() : 0, 0, 0));
         bottom.setMinHeight(
-                isWide && last.getChildren().isEmpty() ? main.getHeight() : USE_COMPUTED_SIZE);
+                isWide && (stacked.get() || last.getChildren().isEmpty())
+                        ? main.getHeight()
+                        : USE_COMPUTED_SIZE);
     }
 
     /// What follows the texts: how to do the turn, the answers, or what the lesson waits for.
@@ -324,7 +364,11 @@ final class LessonStrip extends Strip {
     private Node answers(ShownQuestion asked) {
         if (!asked.choices().isEmpty()) {
             AnswerGrid grid =
-                    new AnswerGrid(asked, isNarrow, model.selectedProperty().get(), this::choose);
+                    new AnswerGrid(
+                            asked,
+                            isNarrow || stacked.get(),
+                            model.selectedProperty().get(),
+                            this::choose);
             grid.setId("answers");
             return grid;
         }

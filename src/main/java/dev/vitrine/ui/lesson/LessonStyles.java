@@ -1,6 +1,7 @@
 package dev.vitrine.ui.lesson;
 
 import java.net.URL;
+import java.util.List;
 
 /// Style classes of `lesson.css`.
 public final class LessonStyles {
@@ -8,6 +9,14 @@ public final class LessonStyles {
     static final String SIDEBAR = "v-lesson-sidebar";
     static final String STRIP = "v-lesson-strip";
     static final String STEP_STRIP = "v-step-strip";
+    static final String STEP_TEXT = "v-step-text";
+
+    /// On a strip whose text needs smaller letters, the largest first.
+    static final List<String> TIGHTER = List.of("v-tight", "v-tighter");
+
+    /// On the lesson view in a narrow window.
+    static final String NARROW = "v-narrow";
+
     static final String REVIEW = "v-review";
     static final String BESIDE_REVIEW = "v-beside-review";
     static final String SENTENCE = "v-sentence";

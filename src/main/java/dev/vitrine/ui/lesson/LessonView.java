@@ -1,10 +1,13 @@
 package dev.vitrine.ui.lesson;
 
+import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.ChangeableSetting;
 import dev.vitrine.lesson.Control;
+import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.common.ScaledRoot;
 import dev.vitrine.ui.console.StageLight;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.draw.TextStyle;
@@ -18,11 +21,14 @@ import dev.vitrine.ui.theme.Theme;
 import dev.vitrine.ui.view.View;
 
 import javafx.beans.binding.Bindings;
+import javafx.beans.binding.BooleanBinding;
+import javafx.beans.value.ObservableValue;
 import javafx.geometry.Insets;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.MenuButton;
+import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
@@ -54,21 +60,23 @@ public final class LessonView extends BorderPane {
     /// The sentence on what just happened is in the lowest part of the stage, which has no cards.
     private static final double CAUSE_GAP = 3;
 
-    private static final double STRIP_SHARE = 0.24;
+    private static final double STRIP_SHARE = 0.26;
 
-    /// The stage of a lecture has larger letters, and needs more height for the same picture.
-    private static final double STRIP_SHARE_IN_LECTURE = 0.2;
+    /// In a narrow window, and in a chapter that shows the output of commands.
+    private static final double NARROW_SHARE = 0.31;
+
+    private static final double OUTPUT_SHARE = 0.48;
 
     private static final double ENDING_SHARE = 0.5;
-    private static final double CHALLENGE_SHARE = 0.33;
+    private static final double CHALLENGE_SHARE = 0.38;
 
     /// Height of the smallest letters of a drawing.
     private static final double SMALLEST_DRAWN =
             Stream.of(TextStyle.values()).mapToDouble(TextStyle::size).min().orElse(1);
 
-    /// The room that the stage needs to show its records.
+    /// How much the stage shows at a size. More is better.
     public interface Room {
-        boolean isEnough(double width, double height);
+        int detail(double width, double height);
     }
 
     /// What the student can do beside the stage.
@@ -169,6 +177,8 @@ public final class LessonView extends BorderPane {
     private final ScaledDrawing scaledPicture = new ScaledDrawing(picture);
     private final VBox pictures = new VBox();
     private final BorderPane inPlaceOfStage = new BorderPane();
+    private final BooleanBinding narrow =
+            widthProperty().greaterThan(0).and(widthProperty().lessThan(ScaledRoot.WIDE_FROM));
     private boolean hasPicture;
     private boolean isAlone;
 
@@ -228,7 +238,8 @@ public final class LessonView extends BorderPane {
         setRight(glossary);
         setTop(header);
         BorderPane center = new BorderPane(covered.apply(middle));
-        center.setRight(new SettingChoices(model, actions::change));
+        SettingChoices choices = new SettingChoices(model, actions::change);
+        narrow.subscribe(isNarrow -> arrangeWidth(isNarrow, center, choices));
         center.setMinSize(0, 0);
         setCenter(center);
         model.lectureProperty().subscribe(this::arrangeLecture);
@@ -239,15 +250,57 @@ public final class LessonView extends BorderPane {
         // The stage keeps its place while texts come and go, and its room at the end.
         strip.minHeightProperty()
                 .bind(
-                        heightProperty()
-                                .multiply(
-                                        Bindings.when(model.lectureProperty())
-                                                .then(STRIP_SHARE_IN_LECTURE)
-                                                .otherwise(STRIP_SHARE)));
+                        Bindings.createDoubleBinding(
+                                () -> Math.floor(getHeight() * stripShare()),
+                                heightProperty(),
+                                narrow,
+                                model.lessonProperty(),
+                                model.chapterProperty()));
         trial.minHeightProperty().bind(strip.minHeightProperty());
         challenge.minHeightProperty().bind(heightProperty().multiply(CHALLENGE_SHARE));
         challenge.maxHeightProperty().bind(heightProperty().multiply(ENDING_SHARE));
         ending.maxHeightProperty().bind(heightProperty().multiply(ENDING_SHARE));
+    }
+
+    private double stripShare() {
+        Lesson lesson = model.lessonProperty().get();
+        int chapter = model.chapterProperty().get();
+        boolean hasOutput =
+                lesson != null
+                        && lesson.diagnosis() == null
+                        && chapter >= 1
+                        && chapter <= lesson.chapters().size()
+                        && lesson.chapters().get(chapter - 1).steps().stream()
+                                .flatMap(step -> step.actions().stream())
+                                .anyMatch(Action.Command.class::isInstance);
+        return hasOutput ? OUTPUT_SHARE : narrow.get() ? NARROW_SHARE : STRIP_SHARE;
+    }
+
+    /// Whether the window is so narrow that things stand one below the other.
+    public ObservableValue<Boolean> narrowProperty() {
+        return narrow;
+    }
+
+    private void arrangeWidth(boolean isNarrow, BorderPane center, SettingChoices choices) {
+        getStyleClass().remove(LessonStyles.NARROW);
+        if (isNarrow) {
+            getStyleClass().add(LessonStyles.NARROW);
+        }
+        header.setNarrow(isNarrow);
+        List.of(strip, trial, challenge).forEach(each -> each.stack(isNarrow));
+        center.setRight(null);
+        center.setTop(null);
+        if (isNarrow) {
+            ScrollPane scroll = new ScrollPane(choices);
+            scroll.setFitToWidth(true);
+            scroll.getStyleClass().add("v-quiet");
+            scroll.visibleProperty().bind(choices.visibleProperty());
+            scroll.managedProperty().bind(choices.visibleProperty());
+            scroll.prefHeightProperty().bind(center.heightProperty().multiply(NARROW_SHARE));
+            center.setTop(scroll);
+        } else {
+            center.setRight(choices);
+        }
     }
 
     /// In a lecture there is only the stage and the strip, and nothing is too small for the last
@@ -350,7 +403,7 @@ public final class LessonView extends BorderPane {
         scaledPicture.setPrefHeight(pictures.getHeight() * (1 - STAGE_SHARE));
     }
 
-    /// In a lecture the stage gets smaller letters if it lacks this room otherwise.
+    /// In a lecture the stage gets smaller letters if it shows more with them.
     public void setRoom(Room needed) {
         stage.setRoom(needed);
     }

@@ -76,6 +76,12 @@ final class ReviewControls extends HBox {
         return this;
     }
 
+    /// @param isShown whether there is room for the slider, and for the name of an earlier step
+    void showSlider(boolean isShown) {
+        getChildren()
+                .setAll(isShown ? List.of(back, again, slider, earlier) : List.of(back, again));
+    }
+
     private void arrange() {
         back.setText("‹ " + say("Back"));
         back.getTooltip().setText(say("Show the step before (Backspace)"));

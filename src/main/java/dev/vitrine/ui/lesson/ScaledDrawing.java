@@ -18,7 +18,7 @@ final class ScaledDrawing extends Region {
     private static final double SCALE_STEP = 0.02;
 
     private final DrawingView drawing;
-    private LessonView.Room room = (width, height) -> true;
+    private LessonView.Room room = (width, height) -> 0;
     private final Scale scale = new Scale(1, 1);
     private double resolution = 1;
     private double scaleMin = 1;
@@ -58,18 +58,19 @@ final class ScaledDrawing extends Region {
         double height = hasSides ? SidesLayout.HEIGHT : HEIGHT;
         double fitting =
                 Math.clamp(Math.min(getWidth() / width, getHeight() / height), 1, SCALE_MAX);
-        if (fitting >= scaleMin || !hasRoom(fitting)) {
-            return Math.max(fitting, scaleMin);
+        if (fitting >= scaleMin) {
+            return fitting;
         }
+        int most = detail(fitting);
         double times = scaleMin;
-        while (times > fitting && !hasRoom(times)) {
+        while (times > fitting && detail(times) < most) {
             times -= SCALE_STEP;
         }
         return Math.max(times, fitting);
     }
 
-    private boolean hasRoom(double times) {
-        return room.isEnough(Math.floor(getWidth() / times), Math.floor(getHeight() / times));
+    private int detail(double times) {
+        return room.detail(Math.floor(getWidth() / times), Math.floor(getHeight() / times));
     }
 
     /// @param factor window pixels per pixel of this node

@@ -65,4 +65,10 @@ abstract class Strip extends GridPane {
             act();
         }
     }
+
+    /// @param isNarrow whether the buttons are below the text
+    void stack(boolean isNarrow) {
+        setColumnSpan(getChildren().getFirst(), isNarrow ? 2 : 1);
+        setRowIndex(getChildren().getLast(), isNarrow ? 1 : 0);
+    }
 }

@@ -75,7 +75,12 @@ public record LogDrawing(LogRow row, LogTrack track) {
             return cell;
         }
         if (row.truncations().stream().anyMatch(Truncation::isBelowOffsets)) {
-            return belowOffsets(cell);
+            // The bands of the epochs lie between.
+            double top =
+                    cell.bottom()
+                            + PAST_OFFSETS
+                            + (row.hue() == LogRow.BY_EPOCH ? MarkNames.LINE : 0);
+            return new Box(cell.x(), top, cell.width(), HEIGHT_PAST_OFFSETS);
         }
         if (column < row.log().logEndOffset()) {
             double top = cell.bottom() + (ROOM_BELOW - HEIGHT_BELOW) / 2;
@@ -84,12 +89,6 @@ public record LogDrawing(LogRow row, LogTrack track) {
         return track.window().detail() == Detail.NAMED
                 ? new Box(cell.x() + SHIFT, cell.y() + DROP, cell.width(), cell.height())
                 : cell;
-    }
-
-    /// The place of truncated records below the offsets of some cells.
-    public static Box belowOffsets(Box cells) {
-        return new Box(
-                cells.x(), cells.bottom() + PAST_OFFSETS, cells.width(), HEIGHT_PAST_OFFSETS);
     }
 
     private void draw(Run run) {

@@ -110,13 +110,13 @@ public record LogRow(
     }
 
     /// The offsets in a window whose key has a newer record there. Only a compacted log has some.
-    public Set<Long> outOfDate(OffsetWindow window) {
+    public Set<Long> outOfDate(List<Cell> shown) {
         Set<Long> offsets = new TreeSet<>();
         if (!isCompacted) {
             return offsets;
         }
         Set<String> newer = new HashSet<>();
-        for (Cell cell : cells(window).reversed()) {
+        for (Cell cell : shown.reversed()) {
             RecordRow record = cell.record();
             boolean counts =
                     cell.state() == RecordState.COMMITTED

@@ -2,14 +2,12 @@ package dev.vitrine.ui.log;
 
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.TakenPlaces;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 
 import org.jspecify.annotations.Nullable;
-
-import java.util.ArrayList;
-import java.util.List;
 
 /// Writes the names of special offsets below a log, each with a sign that points at its offset. A
 /// name that would touch an earlier one moves down a line.
@@ -29,7 +27,8 @@ public final class MarkNames {
     private final Box room;
     private final Tint on;
     private final TextStyle style;
-    private final List<Box> taken = new ArrayList<>();
+    private final TakenPlaces taken = new TakenPlaces();
+    private double bottom;
 
     /// @param room for all names; its height is a multiple of [#LINE]
     /// @param on the background
@@ -43,6 +42,7 @@ public final class MarkNames {
         this.drawing = drawing;
         this.room = room;
         this.on = on;
+        this.bottom = room.y();
     }
 
     /// Writes a text after its sign, or before it if there is no room on the right. A text that has
@@ -89,22 +89,18 @@ public final class MarkNames {
     private @Nullable Box place(double x, double width) {
         for (int line = 0; line * LINE < room.height() && width <= room.width(); line++) {
             Box box = new Box(x, room.y() + line * LINE, width, LINE);
-            if (taken.stream().noneMatch(other -> touches(other, box))) {
-                taken.add(box);
+            if (taken.isFree(box)) {
+                double air = APART - TakenPlaces.APART;
+                taken.reserve(new Box(x - air, box.y(), width + 2 * air, LINE));
+                bottom = Math.max(bottom, box.bottom());
                 return box;
             }
         }
         return null;
     }
 
-    private static boolean touches(Box one, Box other) {
-        return one.y() == other.y()
-                && one.x() < other.right() + APART
-                && other.x() < one.right() + APART;
-    }
-
     /// The lower end of the names that are written.
     public double bottom() {
-        return taken.stream().mapToDouble(Box::bottom).max().orElse(room.y());
+        return bottom;
     }
 }

@@ -37,7 +37,7 @@ public record OutOfDateWords(LogRow row, LogTrack track) {
     }
 
     private List<Range> spans() {
-        return new CellSpans(row, track).where(row.outOfDate(track.window())::contains);
+        return new CellSpans(row, track).where(row.outOfDate(row.cells(track.window()))::contains);
     }
 
     private static double height(int lines) {

@@ -74,14 +74,20 @@ public record Truncation(Ghost ghost, long place, boolean isBelowOffsets) {
     }
 
     /// One past the last column that the logs of a partition and their newest truncations need.
-    public static long reach(PartitionView partition, long nowMs) {
+    ///
+    /// @param hasLinesBelow whether followers show truncated records below their offsets
+    public static long reach(PartitionView partition, long nowMs, boolean hasLinesBelow) {
         long reach = 0;
         for (ReplicaView log : partition.logs()) {
             reach = Math.max(reach, log.logEndOffset());
             Truncation newest = newest(partition, log, nowMs);
             if (newest != null) {
                 long room = Math.clamp(newest.ghost.range().size(), ROOM_MIN, ROOM_MAX);
-                reach = Math.max(reach, newest.place + room);
+                boolean isBelow = hasLinesBelow && log.node() != partition.leader();
+                reach =
+                        Math.max(
+                                reach,
+                                (isBelow ? newest.ghost.range().from() : newest.place) + room);
             }
         }
         return reach;

@@ -46,6 +46,8 @@ public final class WindowModel {
     /// Whether there was a snapshot since the last update of the inspector.
     private boolean isOutdated;
 
+    private boolean isShown = true;
+
     public WindowModel() {
         inspection = new ReadOnlyObjectWrapper<>(this, "inspection", inspect());
         selection.subscribe(this::inspectNow);
@@ -88,10 +90,17 @@ public final class WindowModel {
         this.nowMs = Math.max(nowMs, next.atMs());
         changes.observe(next);
         snapshot = next;
-        headline.set(ClusterStatus.of(next));
-        story.show(next);
+        if (isShown) {
+            headline.set(ClusterStatus.of(next));
+            story.show(next);
+        }
         isOutdated = true;
         inspectWhenDue();
+    }
+
+    /// @param isShown whether the headline, the events and the inspector follow the snapshots
+    public void setShown(boolean isShown) {
+        this.isShown = isShown;
     }
 
     /// A frame begins.
@@ -109,7 +118,7 @@ public final class WindowModel {
     }
 
     private void inspectWhenDue() {
-        if (isOutdated && frameMs - inspectedAtMs >= INSPECT_MS) {
+        if (isShown && isOutdated && frameMs - inspectedAtMs >= INSPECT_MS) {
             inspectNow();
         }
     }

@@ -85,6 +85,7 @@ public final class RunView implements AutoCloseable {
 
     private final BooleanProperty showsSides = new SimpleBooleanProperty(this, "showsSides");
     private boolean showsTopics;
+    private boolean isShown = true;
 
     /// @param commands reads logs and computes past moments in the background
     public RunView(Commands commands) {
@@ -124,6 +125,28 @@ public final class RunView implements AutoCloseable {
     /// The picture by topics and programs.
     public FlowLayout flow() {
         return flow;
+    }
+
+    /// @param isShown whether the user sees the panels. Hidden ones do no work
+    public void setShown(boolean isShown) {
+        boolean comes = isShown && !this.isShown;
+        this.isShown = isShown;
+        model.setShown(isShown);
+        if (comes) {
+            show(model.snapshot(), model.nowMs());
+        }
+    }
+
+    public boolean isShown() {
+        return isShown;
+    }
+
+    /// @param isNarrow whether producers are above the brokers
+    public void setNarrow(boolean isNarrow) {
+        if (layout.isNarrow() != isNarrow) {
+            layout.setNarrow(isNarrow);
+            stage.redraw();
+        }
     }
 
     /// Chooses the stage's picture: topics and programs, or else the brokers.

@@ -23,8 +23,9 @@ import dev.vitrine.ui.theme.Tint;
 
 import java.util.List;
 
-/// Draws two stages side by side, each below its setting, and below both what differs. The input
-/// has the left cluster. The ids of the right stage's elements begin with `right-`.
+/// Draws two stages side by side, or in a narrow window one below the other. Each is below its
+/// setting, and below both what differs. The input has the left cluster. The ids of the right
+/// stage's elements begin with `right-`.
 public final class SidesLayout implements DrawingSource {
     /// The size at which both stages have room, in pixels at 100 %.
     public static final double WIDTH = 1_280;
@@ -35,6 +36,9 @@ public final class SidesLayout implements DrawingSource {
     private static final double HEADING = 20;
 
     private static final double MARGIN = 16;
+
+    /// The least height of a stage above another one. Below it the picture scrolls.
+    private static final double STACKED_MIN = 240;
 
     /// The height that the stages cannot use.
     public static final double AROUND = HEADING + DifferenceStrip.HEIGHT;
@@ -54,8 +58,8 @@ public final class SidesLayout implements DrawingSource {
     private long changedAtMs;
     private long waitsSinceMs;
 
-    /// Where the right stage begins.
-    private double middle;
+    /// The place of the second stage.
+    private Box second = new Box(0, 0, 0, 0);
 
     /// The height of the window's controls below the strip; 0 in a lesson.
     private double below;
@@ -89,7 +93,10 @@ public final class SidesLayout implements DrawingSource {
 
     @Override
     public boolean pressed(DrawnElement element) {
-        return (element.bounds().centreX() < middle ? left : right).pressed(element);
+        return (second.contains(element.bounds().centreX(), element.bounds().centreY())
+                        ? right
+                        : left)
+                .pressed(element);
     }
 
     @Override
@@ -130,28 +137,31 @@ public final class SidesLayout implements DrawingSource {
         return left.isMoving() || right.isMoving() || !shown.equals(newest);
     }
 
-    /// As [StageLayout#showsRecords], for both stages.
-    public boolean showsRecords(
-            Snapshot snapshot, double width, double height, TextMeasure measure) {
+    /// As [StageLayout#detail], for both stages.
+    public int detail(Snapshot snapshot, double width, double height, TextMeasure measure) {
         right.followOptions(left);
         double half = Math.floor(width / 2);
-        return width >= WIDTH
-                && left.showsRecords(snapshot, half, height - AROUND, measure)
-                && right.showsRecords(onRight, half, height - AROUND, measure);
+        return width < WIDTH
+                ? -1
+                : left.detail(snapshot, half, height - AROUND, measure)
+                        + right.detail(onRight, half, height - AROUND, measure);
     }
 
     @Override
     public Drawing draw(DrawingInput input, TextMeasure measure) {
         right.followOptions(left);
         right.choose(left.chosen());
-        double half = Math.floor(input.width() / 2);
-        middle = half;
+        boolean isStacked = left.isNarrow();
+        double half = isStacked ? input.width() : Math.floor(input.width() / 2);
+        double room = Math.max(0, input.height() - AROUND - below);
         DrawingInput one =
                 new DrawingInput(
                         input.snapshot(),
                         Math.max(input.nowMs(), onRight.atMs()),
                         half,
-                        Math.max(0, input.height() - AROUND - below),
+                        isStacked
+                                ? Math.max(STACKED_MIN, Math.floor((room - 2 * HEADING) / 2))
+                                : room,
                         input.travelMs(),
                         input.selection(),
                         input.highlight(),
@@ -159,17 +169,36 @@ public final class SidesLayout implements DrawingSource {
                         input.palette(),
                         input.frameMs());
         Drawing first = left.draw(one, measure);
-        Drawing second = right.draw(one.with(onRight), measure);
+        Drawing other = right.draw(one.with(onRight), measure);
         compare(input);
 
         DrawingBuilder drawing = new DrawingBuilder(measure);
-        new Shift(0, HEADING).copy(first, "", drawing);
-        new Shift(half, HEADING).copy(second, "right-", drawing);
-        double bottom = HEADING + Math.max(one.height(), Math.max(first.height(), second.height()));
+        double heading = isStacked ? HEADING + MARGIN : HEADING;
+        second =
+                isStacked
+                        ? new Box(0, heading + first.height(), half, heading + other.height())
+                        : new Box(
+                                half,
+                                0,
+                                half,
+                                heading
+                                        + Math.max(
+                                                one.height(),
+                                                Math.max(first.height(), other.height())));
+        new Shift(0, heading).copy(first, "", drawing);
+        new Shift(second.x(), second.y() + heading).copy(other, "right-", drawing);
+        double bottom = second.bottom();
         SideBySide sides = history.sides();
-        heading(drawing, MARGIN, half, sides.leftTitle(), sides.left());
-        heading(drawing, half + MARGIN, half, sides.rightTitle(), sides.right());
-        drawing.add(new Shape.Line(half, 0, half, bottom, 1, Tint.of(Ink.CARD_BORDER)));
+        heading(drawing, MARGIN, 0, half, sides.leftTitle(), sides.left());
+        heading(drawing, second.x() + MARGIN, second.y(), half, sides.rightTitle(), sides.right());
+        drawing.add(
+                new Shape.Line(
+                        second.x(),
+                        second.y(),
+                        half,
+                        isStacked ? second.y() : bottom,
+                        1,
+                        Tint.of(Ink.CARD_BORDER)));
         new DifferenceStrip(drawing, new Box(0, bottom, input.width(), DifferenceStrip.HEIGHT))
                 .draw(
                         sides,
@@ -219,9 +248,14 @@ public final class SidesLayout implements DrawingSource {
     }
 
     private static void heading(
-            DrawingBuilder drawing, double x, double width, String title, SettingChange change) {
+            DrawingBuilder drawing,
+            double x,
+            double top,
+            double width,
+            String title,
+            SettingChange change) {
         Tint ground = Tint.of(Ink.STAGE);
-        double y = 18;
+        double y = top + 18;
         double end =
                 title.isEmpty()
                         ? x

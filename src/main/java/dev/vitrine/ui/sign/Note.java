@@ -1,5 +1,8 @@
 package dev.vitrine.ui.sign;
 
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.projection.snapshot.Snapshot.Range;
+import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.SignMeaning;
@@ -18,9 +21,9 @@ public record Note(
         List<String> forms,
         Look look,
         SignMeaning meaning,
+        Anchor at,
         boolean isNamed,
         String tip) {
-
     /// A narrower element is hard to point at.
     private static final double WIDTH_MIN = 14;
 
@@ -30,10 +33,16 @@ public record Note(
         STRONG,
         PILL,
         /// For news.
-        FILLED_PILL;
+        FILLED_PILL,
+        /// A filled pill as wide as its records.
+        BAR,
+        /// A filled pill, and a frame around its records.
+        FRAME,
+        /// Words in a bracket along its records.
+        BRACKET;
 
         boolean isPill() {
-            return this == PILL || this == FILLED_PILL;
+            return this != QUIET && this != STRONG && this != BRACKET;
         }
 
         TextStyle style() {
@@ -41,24 +50,62 @@ public record Note(
         }
     }
 
+    public static Note of(String id, Look look, SignMeaning meaning, String... forms) {
+        return new Note(id, List.of(forms), look, meaning, Anchor.NAME, false, "");
+    }
+
     public Note withTip(String words) {
-        return new Note(id, forms, look, meaning, isNamed, words);
+        return new Note(id, forms, look, meaning, at, isNamed, words);
+    }
+
+    public Note named(boolean isNamedNow) {
+        return new Note(id, forms, look, meaning, at, isNamedNow, tip);
+    }
+
+    /// The same at some records. Its id gets the first offset.
+    ///
+    /// @param to exclusive
+    public Note over(long from, long to) {
+        String group =
+                meaning.about().getFirst() instanceof Subject.OfGroup(String name) ? name : "";
+        Anchor cells = new Anchor.Cells(new Range(from, to), group);
+        return new Note(id + "-" + from, forms, look, meaning.at(from, to), cells, isNamed, tip);
+    }
+
+    /// The same after the last record of its log.
+    public Note after(Range offsets) {
+        return at(new Anchor.End(offsets), offsets);
+    }
+
+    /// The same at the gap before a record.
+    public Note before(long offset) {
+        return new Note(id, forms, look, meaning, new Anchor.Gap(offset), isNamed, tip);
+    }
+
+    public Note atTruncated(Range offsets) {
+        return at(new Anchor.Truncated(offsets), offsets);
+    }
+
+    private Note at(Anchor anchor, Range offsets) {
+        return new Note(
+                id, forms, look, meaning.at(offsets.from(), offsets.to()), anchor, isNamed, tip);
     }
 
     /// Only with its shortest form, so that the notes of a column look alike.
     public Note shortest() {
-        return new Note(id, List.of(forms.getLast()), look, meaning, isNamed, tip);
+        return new Note(id, List.of(forms.getLast()), look, meaning, at, isNamed, tip);
     }
 
     /// @param text the form that is shown
     public DrawnElement element(String text, Box box) {
         boolean hasTip = !tip.isEmpty();
         double width = Math.max(WIDTH_MIN, box.width());
+        Sign sign = meaning.sign();
         return new DrawnElement(
                         id,
                         hasTip ? DrawnElement.Role.READING : DrawnElement.Role.SIGN,
                         text,
-                        "",
+                        hasTip && sign != null ? sign.name() : "",
                         tip,
                         new Box(box.centreX() - width / 2, box.y(), width, box.height()),
                         hasTip ? meaning.about().getFirst() : null)

@@ -2,8 +2,14 @@ package dev.vitrine.ui.sign;
 
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.draw.TakenPlaces;
+import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.sign.Note.Look;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -11,110 +17,165 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Gives notes free places. It serves first those that a text refers to, and then the others in
-/// their order. A note gets its longest form that fits anywhere.
+/// Gives each sign of the stage a free place. It serves first those that a text refers to, and then
+/// the others in their order. A note gets its longest form that fits anywhere.
 public final class Placer {
-
     /// Between a note and its neighbours in a line.
     private static final double GAP = 6;
 
-    /// Where a note may stand: anywhere in a line, as near as possible to `x`.
-    ///
-    /// @param x the wanted left edge
-    /// @param on the background
-    public record Place(Box line, double x, Tint on) {
+    private static final double HOOK = 5;
 
-        public static Place leftIn(Box line, Tint on) {
-            return new Place(line, line.x(), on);
-        }
-
-        public static Place rightIn(Box line, Tint on) {
-            return new Place(line, line.right(), on);
-        }
-    }
-
-    private record Request(Note note, List<Place> places) {}
+    private record Request(boolean isNamed, Runnable draw) {}
 
     private final DrawingBuilder drawing;
+    private final TakenPlaces taken;
     private final List<Request> requests = new ArrayList<>();
-    private final List<Box> taken = new ArrayList<>();
 
-    public Placer(DrawingBuilder drawing) {
+    /// @param drawing gets the notes
+    public Placer(DrawingBuilder drawing, TakenPlaces taken) {
         this.drawing = drawing;
+        this.taken = taken;
     }
 
-    /// Keeps notes away from a text, a wire or a shape.
-    public void take(Box box) {
-        taken.add(box);
+    public TakenPlaces taken() {
+        return taken;
+    }
+
+    /// For a sign with shapes of its own, such as a flag. When it is served, it asks [#find] or
+    /// [#taken] for its place.
+    public void add(boolean isNamed, Runnable draw) {
+        requests.add(new Request(isNamed, draw));
     }
 
     /// @param places the best first
     public void add(Note note, List<Place> places) {
-        requests.add(new Request(note, places));
+        add(note, places, null);
     }
 
-    /// Draws the notes that were added. One that a text refers to and that has no room is
+    /// @param cells the records that it is about; null for none
+    void add(Note note, List<Place> places, @Nullable Box cells) {
+        add(note.isNamed(), () -> draw(note, places, cells));
+    }
+
+    /// Draws the signs that were added. A note that a text refers to and that has no room is
     /// [Dropped].
     public void draw() {
-        requests.sort(Comparator.comparing(request -> !request.note.isNamed()));
-        for (Request request : requests) {
-            Note note = request.note;
-            if (!place(request) && note.isNamed()) {
-                drawing.add(new Dropped(note.meaning(), Dropped.Cause.NO_ROOM).element(note.id()));
-            }
-        }
+        requests.sort(Comparator.comparing(request -> !request.isNamed));
+        requests.forEach(request -> request.draw.run());
         requests.clear();
     }
 
-    private boolean place(Request request) {
-        Note.Look look = request.note.look();
-        double height = look.isPill() ? DrawingBuilder.PILL_HEIGHT : look.style().height();
-        for (String text : request.note.forms()) {
+    private void draw(Note note, List<Place> places, @Nullable Box cells) {
+        Look look = note.look();
+        boolean isStretched = look == Look.BAR || look == Look.BRACKET;
+        for (String text : note.forms().stream().filter(form -> !form.isEmpty()).toList()) {
             double width =
                     look.isPill()
                             ? drawing.pillWidth(text)
                             : Math.ceil(drawing.width(text, look.style()));
-            for (Place place : request.places) {
-                Optional<Box> free = nearestFree(place, width, height);
+            if (cells != null && isStretched) {
+                // Only the shortest form may be much wider than its records.
+                if (width > cells.width() + (look == Look.BAR ? 3 : -2) * GAP
+                        && !text.equals(note.forms().getLast())) {
+                    continue;
+                }
+                width = Math.max(width, cells.width());
+            }
+            for (Place place : places) {
+                Optional<Box> free =
+                        find(
+                                place,
+                                width,
+                                look.isPill() ? DrawingBuilder.PILL_HEIGHT : look.style().height());
                 if (free.isPresent()) {
-                    paint(request.note, text, free.get(), place.on);
-                    return true;
+                    paint(note, text, free.get(), place.on(), cells);
+                    boolean withCells =
+                            look != Look.BAR
+                                    && !(note.at() instanceof Anchor.Cells
+                                            && look == Look.FILLED_PILL);
+                    drawing.add(
+                            note.element(
+                                    text,
+                                    cells != null && withCells
+                                            ? free.get().union(cells)
+                                            : free.get()));
+                    return;
                 }
             }
         }
-        return false;
+        if (cells != null && (look == Look.FRAME || !(note.at() instanceof Anchor.Cells))) {
+            // The look of the records says it.
+            drawing.add(note.element(note.forms().getLast(), cells));
+        } else if (note.isNamed()) {
+            drawing.add(new Dropped(note.meaning(), Dropped.Cause.NO_ROOM).element(note.id()));
+        }
     }
 
-    private Optional<Box> nearestFree(Place place, double width, double height) {
-        Box line = place.line;
-        if (width > line.width() || height > line.height()) {
+    /// The free box in a line that is nearest to the wanted one. A low line makes it lower.
+    public Optional<Box> find(Place place, double width, double height) {
+        Box line = place.line();
+        if (width > line.width() || line.height() < TextStyle.STRONG.height()) {
             return Optional.empty();
         }
-        double y = Math.round(line.centreY() - height / 2);
-        Box strip = new Box(line.x(), y, line.width(), height);
-        List<Box> near = taken.stream().filter(strip::overlaps).toList();
-        double wanted = Math.min(Math.max(place.x, line.x()), line.right() - width);
+        double high = Math.min(height, line.height());
+        double y = line.y() + Math.round((line.height() - high) / 2);
+        List<Box> near = taken.in(new Box(line.x(), y, line.width(), high));
+        double wanted =
+                Math.clamp(
+                        Math.rint(place.x() - place.align() * width),
+                        line.x(),
+                        line.right() - width);
+        // Bars over neighbouring records are as close as their cells.
+        double air = place.staysAtPoint() ? TakenPlaces.APART : GAP;
         return Stream.concat(
                         Stream.of(wanted),
                         near.stream()
                                 .flatMap(
-                                        box -> Stream.of(box.right() + GAP, box.x() - GAP - width)))
+                                        box -> Stream.of(box.right() + air, box.x() - air - width)))
                 .filter(x -> x >= line.x() && x <= line.right() - width)
+                .filter(x ->
+                        !place.staysAtPoint()
+                                || (x + GAP <= place.x() && place.x() <= x + width - GAP))
                 .sorted(Comparator.comparingDouble(x -> Math.abs(x - wanted)))
-                .map(x -> new Box(x, y, width, height))
-                .filter(box -> near.stream().noneMatch(box.inset(1 - GAP)::overlaps))
+                .map(x -> new Box(x, y, width, high))
+                .filter(box -> near.stream().noneMatch(box.inset(1 - air)::overlaps))
                 .findFirst();
     }
 
-    private void paint(Note note, String text, Box box, Tint on) {
-        Ink ink = note.meaning().ink();
-        if (note.look().isPill()) {
-            boolean isFilled = note.look() == Note.Look.FILLED_PILL;
-            drawing.pill(box.centreX(), box.centreY(), text, ink, isFilled);
-        } else {
-            drawing.label(box.x(), box.centreY(), text, note.look().style(), ink, on);
+    private void paint(Note note, String text, Box box, Tint on, @Nullable Box cells) {
+        Look look = note.look();
+        Tint ink = Tint.of(note.meaning().ink());
+        if (look.isPill()) {
+            Tint card = Tint.of(Ink.CARD);
+            Tint fill = look == Look.PILL ? card : ink;
+            drawing.add(new Shape.Plate(box, box.height() / 2, fill, ink, 1, Shape.Dash.SOLID));
+            drawing.labelCentred(
+                    box.centreX(),
+                    box.centreY(),
+                    text,
+                    look.style(),
+                    look == Look.PILL ? ink : card,
+                    fill);
+            return;
         }
-        taken.add(box);
-        drawing.add(note.element(text, box));
+        drawing.labelCentred(box.centreX(), box.centreY(), text, look.style(), ink, on);
+        taken.reserve(box);
+        if (look == Look.BRACKET && cells != null) {
+            double half = drawing.width(text, look.style()) / 2 + HOOK;
+            double y = Math.rint(box.centreY());
+            double tip = y + (box.y() > cells.y() ? -HOOK : HOOK);
+            for (int side : new int[] {-1, 1}) {
+                double end = box.centreX() + side * (box.width() / 2 - 2);
+                if (box.width() / 2 - 2 > half) {
+                    drawing.add(
+                            new Shape.Path(
+                                    List.of(end, end, box.centreX() + side * half),
+                                    List.of(tip, y, y),
+                                    1.5,
+                                    ink,
+                                    Shape.Dash.SOLID));
+                }
+            }
+        }
     }
 }

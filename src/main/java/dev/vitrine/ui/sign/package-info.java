@@ -1,5 +1,6 @@
-/// Words on the stage as data, and their placing. A rule makes a [Note]: what is true and worth
-/// saying, without pixels. The [Placer] finds a free place for it, or marks it as [Dropped].
+/// Words on the stage as data, and their placing. A rule makes a [Note] with an [Anchor]: what is
+/// true and worth saying, without pixels. A [LogSite] knows the [Place]s around a log. The [Placer]
+/// finds a free one, or marks the note as [Dropped]. A [Callout] is never dropped.
 @NullMarked
 package dev.vitrine.ui.sign;
 

@@ -13,12 +13,11 @@ import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.draw.Shape;
-import dev.vitrine.ui.draw.TextMeasure;
+import dev.vitrine.ui.sign.Callout;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 
 /// Draws a question on top of the stage: a dashed ring on each place that the student can click,
@@ -31,23 +30,19 @@ public final class AnswerMarks {
 
     private final Drawing stage;
     private final DrawingBuilder drawing;
-    private final PillPlaces room;
+    private final Callout callout;
 
-    private AnswerMarks(Drawing stage, TextMeasure measure) {
+    private AnswerMarks(Drawing stage, Callout callout) {
         this.stage = stage;
-        this.drawing = new DrawingBuilder(measure);
-        this.room = new PillPlaces(stage);
+        this.drawing = callout.drawing();
+        this.callout = callout;
     }
 
-    /// The same drawing with the marks.
-    static Drawing on(Drawing stage, StageAnswers answers, TextMeasure measure) {
-        if (answers.all().findAny().isEmpty()) {
-            return stage;
-        }
-        AnswerMarks marks = new AnswerMarks(stage, measure);
+    /// @param stage what is drawn so far
+    static void draw(Callout callout, Drawing stage, StageAnswers answers) {
+        AnswerMarks marks = new AnswerMarks(stage, callout);
         marks.offer(answers);
         marks.judge(answers);
-        return marks.whole();
     }
 
     /// The boxes in which a drawing shows a place: one, or one for each replica.
@@ -100,9 +95,7 @@ public final class AnswerMarks {
                 answers.hasOthers()
                         ? say("click a dashed frame, or choose below")
                         : say("click a dashed frame");
-        room.awayFrom(places, drawing.pillWidth(words))
-                .ifPresent(
-                        at -> drawing.pill(at.centreX(), at.centreY(), words, Ink.ACCENT, false));
+        callout.drawAwayFrom(places, words, Ink.ACCENT);
     }
 
     /// Where words run across several cells, the ring surrounds the offset below the cell.
@@ -168,55 +161,11 @@ public final class AnswerMarks {
         if (ink == Ink.ACCENT || !(spot.thing() instanceof Subject.OfNode)) {
             boxes.forEach(box -> ring(box, ink, MARKED_WIDTH, Shape.Dash.SOLID));
         }
-        Box box = boxes.getFirst();
-        Box place = room.beside(box, drawing.pillWidth(words), spot.isOffset());
-        double x = StageGeometry.clamp(place.centreX(), box.x() + RADIUS, box.right() - RADIUS);
-        if (place.bottom() < box.y()) {
-            line(x, place.bottom(), box.y(), ink);
-        } else if (place.y() > box.bottom()) {
-            line(x, box.bottom(), place.y(), ink);
-        }
-        Box pill = drawing.pill(place.centreX(), place.centreY(), words, ink, true);
+        Box pill = callout.draw(boxes.getFirst(), spot.isOffset(), words, ink);
         drawing.add(new DrawnElement(id, DrawnElement.Role.NOTE, words, "", words, pill));
-    }
-
-    /// A line downwards, with gaps for the texts on its way.
-    private void line(double x, double top, double bottom, Ink ink) {
-        Box way = new Box(x - 1, top, 2, bottom - top);
-        List<Box> texts =
-                stage.labels().stream()
-                        .map(Shape.Label::box)
-                        .filter(way::overlaps)
-                        .sorted(Comparator.comparingDouble(Box::y))
-                        .toList();
-        double from = top;
-        for (Box text : texts) {
-            if (text.y() > from) {
-                drawing.add(new Shape.Line(x, from, x, text.y(), way.width(), Tint.of(ink)));
-            }
-            from = Math.max(from, text.bottom());
-        }
-        if (from < bottom) {
-            drawing.add(new Shape.Line(x, from, x, bottom, way.width(), Tint.of(ink)));
-        }
     }
 
     private void ring(Box box, Ink ink, double width, Shape.Dash dash) {
         drawing.add(new Shape.Plate(box, RADIUS, null, Tint.of(ink), width, dash));
-    }
-
-    /// The buttons of a card stay on top of the place that the card is.
-    private Drawing whole() {
-        Drawing marks = drawing.drawing(stage.width(), stage.height());
-        List<Shape> shapes = new ArrayList<>(stage.shapes());
-        shapes.addAll(marks.shapes());
-        List<DrawnElement> elements = new ArrayList<>(stage.elements());
-        List<DrawnElement> buttons =
-                elements.stream().filter(each -> each.action() != null).toList();
-        elements.removeAll(buttons);
-        elements.addAll(marks.elements());
-        elements.addAll(buttons);
-        return new Drawing(
-                stage.width(), stage.height(), List.copyOf(shapes), List.copyOf(elements));
     }
 }

@@ -8,30 +8,40 @@ import dev.vitrine.ui.grid.ZoomLevel;
 
 import java.util.List;
 
-/// Where things are on the stage, for what moves over it: [CardStage] or [GridStage].
-sealed interface Arrangement permits CardStage, GridStage {
+/// Where things are on the stage, for what moves over it: [CardStage], [GridStage] or [FlowStage].
+sealed interface Arrangement permits CardStage, GridStage, FlowStage {
 
     StageContent content();
 
     ZoomLevel level();
 
     /// The cards or columns of the brokers, in the order of their ids.
-    List<Box> cards();
+    default List<Box> cards() {
+        return List.of();
+    }
 
     /// Of the brokers, in the same order.
-    List<CardHeader.Name> names();
+    default List<CardHeader.Name> names() {
+        return List.of();
+    }
 
     /// A shape for each replica that is drawn.
-    List<ReplicaShape> replicaShapes();
+    default List<ReplicaShape> replicaShapes() {
+        return List.of();
+    }
 
     Routes routes();
 
     /// The line for a note on the requests.
-    Box noteLine();
+    default Box noteLine() {
+        return new Box(0, 0, 0, 0);
+    }
 
-    /// Draws the signs that lie on top of the moving records, such as held requests.
-    void drawStanding(DrawingBuilder drawing, DrawingInput input, List<RecordFlow.Way> ways);
+    /// Draws the requests that wait in the network. Some of them move.
+    default void drawHeld(DrawingBuilder drawing, DrawingInput input) {}
 
     /// @param pointedOut the elements of [Rings]
-    Dimming dimming(List<DrawnElement> pointedOut, List<DrawnElement> elements);
+    default Dimming dimming(List<DrawnElement> pointedOut, List<DrawnElement> elements) {
+        return Dimming.of(pointedOut, elements, content(), List.of(), 0);
+    }
 }

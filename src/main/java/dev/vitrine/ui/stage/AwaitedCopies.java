@@ -56,7 +56,7 @@ record AwaitedCopies(
                 ? new CardPart.Span(
                         say("lacks %s", NumberFormats.grouped(missing)),
                         TextStyle.STRONG,
-                        Ink.DANGER_TEXT)
+                        Ink.WARNING_TEXT)
                 : new CardPart.Span(say("has all"), TextStyle.STRONG, Ink.GOOD_TEXT);
     }
 }

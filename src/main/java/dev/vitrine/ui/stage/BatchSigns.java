@@ -6,15 +6,11 @@ import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.workload.BatchSettings;
 
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 
 /// Decides which signs of batching the stage shows. They take much room, so a lesson has them only
 /// where batches are its subject.
 record BatchSigns(StageContent content) {
-    private static final Set<Sign> SIGNS =
-            EnumSet.of(Sign.BATCH_SETTINGS, Sign.LINGERING, Sign.BATCH_COSTS, Sign.BATCH_BYTES);
 
     /// A batch that waits so long is there long enough to be read.
     private static final long READABLE_MS = 1_000;
@@ -26,8 +22,9 @@ record BatchSigns(StageContent content) {
         if (!options.isLesson()) {
             return false;
         }
-        if (content.hasNeeds() || !options.references().isEmpty()) {
-            return options.references().stream().anyMatch(each -> SIGNS.contains(each.sign()));
+        if (content.isFocused()) {
+            return content.chapterNames(
+                    Sign.BATCH_SETTINGS, Sign.LINGERING, Sign.BATCH_COSTS, Sign.BATCH_BYTES);
         }
         return options.explains(Term.BATCH)
                 && settings().stream().anyMatch(each -> !each.texts().isEmpty());
@@ -47,7 +44,7 @@ record BatchSigns(StageContent content) {
         }
         return refersTo(Sign.LINGERING, producer)
                 || (hasRoom
-                        && content.options().references().isEmpty()
+                        && !content.isFocused()
                         && areTheSubject()
                         && new BatchSettings(producer.settings()).lingerMs() >= READABLE_MS);
     }

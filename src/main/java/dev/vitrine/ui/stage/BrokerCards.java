@@ -15,6 +15,9 @@ import dev.vitrine.ui.draw.RecordHighlight;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.sign.Note;
+import dev.vitrine.ui.sign.Place;
+import dev.vitrine.ui.sign.Placer;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Palette;
 import dev.vitrine.ui.theme.Tint;
@@ -43,6 +46,8 @@ final class BrokerCards {
     private final List<ReplicaShape> replicaShapes = new ArrayList<>();
     private final List<CardHeader.Name> names = new ArrayList<>();
     private final CardRows rows;
+    private final Placer placer;
+    private final SignRules rules;
 
     private final Map<Integer, Box> cardOf = new LinkedHashMap<>();
 
@@ -53,7 +58,10 @@ final class BrokerCards {
             StageGeometry geometry,
             Highlight highlight,
             RecordHighlight wanted,
-            RecordContents contents) {
+            RecordContents contents,
+            Placer placer) {
+        this.placer = placer;
+        this.rules = new SignRules(content, contents);
         this.drawing = drawing;
         this.content = content;
         this.geometry = geometry;
@@ -67,7 +75,8 @@ final class BrokerCards {
                         highlight,
                         replicaShapes,
                         wanted,
-                        contents);
+                        contents,
+                        placer);
 
         place();
     }
@@ -144,10 +153,20 @@ final class BrokerCards {
                         secondY);
         names.add(header.name());
         double x = header.draw();
-        if (content.options().isLesson()) {
-            new ReplicaWords(drawing, content, node.id(), card, Math.round(nameY(card)))
-                    .draw(CopyLines.areDrawn(content, geometry));
-        }
+        Box name = geometry.nameLine(card);
+        // What has no room in the header takes the last line of the card.
+        List<Place> places =
+                Stream.of(
+                                name,
+                                new Box(
+                                        name.x(),
+                                        card.bottom() - name.height() - NOTE_AIR / 2,
+                                        name.width(),
+                                        name.height()))
+                        .map(line -> Place.leftIn(line, Tint.of(ground)))
+                        .toList();
+        rules.ofBroker(node).forEach(note -> placer.add(note, places));
+        new Countdowns(content).of(node).ifPresent(its -> its.add(drawing, placer, places));
         if (geometry.header().hasSecond()
                 && !content.options().isLesson()
                 && !content.rowsOn(node.id()).isEmpty()) {
@@ -219,20 +238,14 @@ final class BrokerCards {
 
     /// For a card that is only its header.
     private void noteInHeader(NodeView node, Box card, Ink ground) {
-        if (content.options().refersTo(Sign.NO_REPLICA, new Subject.OfNode(node.id()))) {
-            // TopicWords says it.
-            return;
+        SignMeaning meaning =
+                SignMeaning.of(Sign.NOTE, mutedOn(ground), new Subject.OfNode(node.id()));
+        // Otherwise [TopicRule] says it.
+        if (!content.options().refersTo(Sign.NO_REPLICA, meaning.about().getFirst())) {
+            placer.add(
+                    Note.of("empty-" + node.id(), Note.Look.QUIET, meaning, emptyText(node)),
+                    List.of(Place.leftIn(geometry.nameLine(card), Tint.of(ground))));
         }
-        String text = emptyText(node);
-        TextStyle style = TextStyle.BODY;
-        double y = nameY(card);
-        double width = drawing.width(text, style) + 2 * NOTE_AIR;
-        new FreeRoom(drawing, card)
-                .rightOf(new Box(card.x(), y - style.height() / 2, width, style.height()))
-                .map(Box::x)
-                .ifPresent(x ->
-                        drawing.label(
-                                x + NOTE_AIR, y, text, style, mutedOn(ground), Tint.of(ground)));
     }
 
     private String emptyText(NodeView node) {

@@ -193,7 +193,7 @@ final class CardHeader {
         boolean controls =
                 content.snapshot().controller().node() == node.id()
                         && node.broker()
-                        && MajorityFrame.areWanted(options())
+                        && content.wants(Sign.MAJORITY, Sign.ACTIVE_CONTROLLER)
                         && options().explains(Term.CONTROLLER);
         NodeBadges faults = NodeBadges.of(node.faults());
         double faulty = faults.isEmpty() ? 0 : GAP + width(faults.summary());
@@ -269,7 +269,7 @@ final class CardHeader {
             return;
         }
         RoleWord role = RoleWord.of(content, node, here.getFirst(), on).sized(isLarge());
-        if (role.isExplained(options()) && hasRoom(role.width(drawing))) {
+        if (role.isShown(content, here.getFirst()) && hasRoom(role.width(drawing))) {
             x = role.draw(drawing, x, y, node, here.getFirst().id()) + GAP;
         }
     }
@@ -524,7 +524,7 @@ final class CardHeader {
     /// What a button does in the student's turn; null if it is no part of the turn.
     private Pulsing.@Nullable Effect turn(Verb verb) {
         for (Action action : options().turn()) {
-            Verb own = TurnButtons.verb(action, node.id());
+            Verb own = TurnControl.verb(action, node.id());
             if (own == verb) {
                 return own == Verb.KILL ? Pulsing.Effect.STOPS : Pulsing.Effect.STARTS;
             }

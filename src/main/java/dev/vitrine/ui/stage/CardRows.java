@@ -17,6 +17,7 @@ import dev.vitrine.ui.log.LogDrawing;
 import dev.vitrine.ui.log.OffsetWindow;
 import dev.vitrine.ui.log.ReplicaRole;
 import dev.vitrine.ui.log.Signs;
+import dev.vitrine.ui.sign.Placer;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Palette;
 import dev.vitrine.ui.theme.Tint;
@@ -47,6 +48,7 @@ final class CardRows {
     private final RowMeasures measures;
     private final StageLogs logs;
     private final RecordRows records;
+    private final RowNotes notes;
     private final Map<Integer, List<PartitionView>> orderedOn = new LinkedHashMap<>();
     private final Map<Subject, Double> rowY = new LinkedHashMap<>();
 
@@ -58,7 +60,8 @@ final class CardRows {
             Highlight highlight,
             List<ReplicaShape> replicaShapes,
             RecordHighlight wanted,
-            RecordContents contents) {
+            RecordContents contents,
+            Placer placer) {
         this.drawing = drawing;
         this.palette = palette;
         this.content = content;
@@ -67,7 +70,8 @@ final class CardRows {
         this.replicaShapes = replicaShapes;
         this.measures = RowMeasures.of(drawing::width, content, geometry);
         this.logs = new StageLogs(drawing, palette, content, contents, wanted);
-        this.records = new RecordRows(logs, geometry);
+        this.notes = new RowNotes(content, contents, placer, CopyLines.areDrawn(content, geometry));
+        this.records = new RecordRows(logs, geometry, notes);
     }
 
     double padding() {
@@ -156,7 +160,8 @@ final class CardRows {
         // The cells of records have elements of their own, which lie on top of the row's.
         int below = drawing.elementCount();
         if (isOfRecords()) {
-            Box extent = records.draw(node, partition, role, band, on, signs);
+            Box extent =
+                    records.draw(node, partition, role, band, geometry.nameLine(card), on, signs);
             Ink hue = Ink.hue(content.hue(id));
             replicaShapes.add(ReplicaShape.of(content, palette, node, partition, extent, hue, on));
         } else {
@@ -209,7 +214,7 @@ final class CardRows {
             return;
         }
         RoleWord word = RoleWord.of(content, node, partition, on);
-        if (word.isExplained(content.options()) && !content.isNamedInHeader()) {
+        if (word.isShown(content, partition) && !content.isNamedInHeader()) {
             word.draw(drawing, card.x() + measures.chipX(), y, node, partition.id());
         }
     }
@@ -243,7 +248,12 @@ final class CardRows {
         int columns = measures.cells(card.width());
         StageLogs.Room room = new StageLogs.Room(box, pitch, columns, on);
         LogDrawing drawn = logs.draw(node, partition, log, room, signs);
-        LogSigns.draw(content, partition, drawn, band(card, y));
+        notes.add(
+                partition,
+                drawn,
+                content.rowsOn(node.id()).size() == 1
+                        ? List.of(geometry.nameLine(card))
+                        : List.of());
         OffsetWindow window = drawn.track().window();
         double end = window.x(Math.clamp(log.logEndOffset(), window.from(), window.to()));
         Ink hue = Ink.hue(content.hue(partition.id()));

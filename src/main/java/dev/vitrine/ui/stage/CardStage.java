@@ -9,13 +9,13 @@ import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.TextMeasure;
 import dev.vitrine.ui.grid.GridButton;
 import dev.vitrine.ui.grid.ZoomLevel;
+import dev.vitrine.ui.sign.Placer;
 import dev.vitrine.ui.theme.Ink;
 
 import java.util.List;
 
 /// The brokers as cards, one below the other, so that equal offsets stand above each other.
-record CardStage(
-        StageContent content, StageGeometry geometry, BrokerCards brokers, LinkLines routes)
+record CardStage(StageContent content, StageGeometry geometry, BrokerCards brokers, Routes routes)
         implements Arrangement {
 
     static StageDrawing draw(
@@ -25,8 +25,10 @@ record CardStage(
             StageGeometry geometry,
             ReceivedRecords received,
             TextMeasure measure) {
-        DrawingBuilder below = new DrawingBuilder(measure);
-        DrawingBuilder above = new DrawingBuilder(measure, input.snapshot());
+        Layers layers = Layers.of(measure, input.snapshot());
+        DrawingBuilder below = layers.below();
+        DrawingBuilder above = layers.above();
+        Placer placer = layers.placer();
         Highlight highlight = Highlight.of(input.snapshot(), input.selection());
         BrokerCards brokers =
                 new BrokerCards(
@@ -36,21 +38,30 @@ record CardStage(
                         geometry,
                         highlight,
                         input.highlight(),
-                        contents);
+                        contents,
+                        placer);
         brokers.draw();
-        InSyncFrame.aroundCards(below, above, content, geometry, brokers);
-        CopyLines.draw(above, content, geometry);
-        Countdown.onBrokers(above, content, brokers);
+        CopyLines.draw(above, content, geometry, placer.taken());
+        InSyncFrame.aroundCards(below, above, content, geometry, brokers, placer);
         new MajorityFrame(above, content, highlight)
-                .draw(ControllerStrip.of(geometry, content.controllers().size()));
-        new CardWords(above, content, brokers).draw();
-        ClientPlaces places =
-                new ClientColumns(above, content, highlight, input.pointedOut(), received, contents)
-                        .draw(geometry);
-        LinkLines lines = new LinkLines(below, content, geometry, brokers, places, highlight);
-        lines.draw();
-        new RefusedLines(above, content, geometry, brokers, places).draw();
-        AddressWords.wires(below, content, lines);
+                .draw(geometry.strip(content.controllers().size()));
+        ClientColumns clients =
+                new ClientColumns(
+                        above, content, highlight, input.pointedOut(), received, contents);
+        ClientPlaces places = clients.draw(geometry.clients(), geometry.groups());
+        clients.addNotes(placer, new SignRules(content, contents)::ofClient);
+        Routes routes;
+        if (content.isNarrow()) {
+            NarrowWires wires = new NarrowWires(content, geometry, brokers, places);
+            wires.draw(below);
+            routes = wires;
+        } else {
+            LinkLines lines = new LinkLines(below, content, geometry, brokers, places, highlight);
+            lines.draw();
+            new RefusedLines(above, content, geometry, brokers, places, placer.taken()).draw();
+            LineSigns.draw(layers.top(), input.palette(), content, lines, placer.taken());
+            routes = lines;
+        }
         if (content.options().isLesson()) {
             // The lesson explains the signs.
             TurnButtons.draw(above, content, geometry.legend());
@@ -60,10 +71,10 @@ record CardStage(
         if (content.opened() != null) {
             backButton(above, geometry.clients().x());
         }
-        return new StageDrawing(
-                below.drawing(input.width(), geometry.height()),
-                above.drawing(input.width(), geometry.height()),
-                new CardStage(content, geometry, brokers, lines),
+        return layers.finish(
+                new CardStage(content, geometry, brokers, routes),
+                input.width(),
+                geometry.height(),
                 highlight,
                 contents);
     }
@@ -110,12 +121,12 @@ record CardStage(
     }
 
     @Override
-    public void drawStanding(
-            DrawingBuilder drawing, DrawingInput input, List<RecordFlow.Way> ways) {
-        LineSigns.draw(drawing, input.palette(), content, routes, ways);
-        if (content.options().showsAll()) {
-            new HeldFrames(routes, geometry, content.nodes(), input.selection())
+    public void drawHeld(DrawingBuilder drawing, DrawingInput input) {
+        if (content.options().showsAll() && routes instanceof LinkLines lines) {
+            new HeldFrames(lines, geometry, content.nodes(), input.selection())
                     .draw(drawing, input, content.options());
+        } else if (content.options().showsInternals()) {
+            HeldFrames.countAt(drawing, input.snapshot().traffic(), content.brokers(), cards());
         }
     }
 

@@ -5,7 +5,6 @@ import static dev.vitrine.text.Texts.say;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.projection.snapshot.Snapshot.MemberView;
-import dev.vitrine.projection.snapshot.Snapshot.Produced;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
@@ -51,6 +50,11 @@ record ClientCard(
 
     private static final double LOW_AIR = 4;
     private static final double NAME = 20;
+
+    /// In a lesson the parts come and go with the steps. The card has its place for this much of
+    /// them.
+    private static final double USUAL_PARTS = 56;
+
     private static final double ASIDE_GAP = 8;
 
     /// The width for the parts of a card.
@@ -77,12 +81,14 @@ record ClientCard(
 
     @Override
     public double height() {
-        return basicHeight() + CardPart.heightOf(extras);
+        return heightMin(detail) + CardPart.heightOf(parts) + CardPart.heightOf(extras);
     }
 
     @Override
     public double basicHeight() {
-        return heightMin(detail) + CardPart.heightOf(parts);
+        return options.isLesson()
+                ? heightMin(detail) + (detail == ClientDetail.FULL ? USUAL_PARTS : 0)
+                : height() - CardPart.heightOf(extras);
     }
 
     boolean isRow() {
@@ -116,17 +122,14 @@ record ClientCard(
             return Tint.of(Ink.STAGE);
         }
         Tint ground = Tint.mix(Ink.CARD, client.isHere() ? 1 : 0.45, Ink.STAGE);
-        ClientView view = client.view();
-        Produced results = view == null ? null : view.produced();
-        boolean hasLost = results != null && results.lost() > 0;
-        Ink edge = hasLost ? Ink.DANGER : client.isHere() ? Ink.CARD_BORDER : Ink.FAINT;
+        Ink edge = client.isHere() ? Ink.CARD_BORDER : Ink.FAINT;
         drawing.add(
                 new Shape.Plate(
                         box,
                         isRow() ? ROW_RADIUS : RADIUS,
                         ground,
                         Tint.of(selected ? Ink.ACCENT : edge),
-                        selected || hasLost ? 2 : 1,
+                        selected ? 2 : 1,
                         client.isHere() || selected ? Shape.Dash.SOLID : Shape.Dash.DASHED));
         return ground;
     }
@@ -136,12 +139,13 @@ record ClientCard(
         TextStyle style = nameStyle(drawing, line.width());
         TextStyle asideStyle = isRow() ? TextStyle.SMALL : TextStyle.BODY;
         double y = line.centreY();
-        double nameWidth = drawing.width(name(), style);
+        double nameWidth = drawing.width(client.name(), style);
         // Without an edge for a badge, the name gives way.
         boolean hasEdge = air(detail) == AIR;
         double width = CardBadge.drawAll(drawing, badges, line, hasEdge ? nameWidth : 0, ground);
         Ink ink = client.isHere() ? Ink.TEXT : Ink.MUTED;
-        drawing.label(line.x(), y, drawing.fitName(name(), width, style), style, ink, ground);
+        drawing.label(
+                line.x(), y, drawing.fitName(client.name(), width, style), style, ink, ground);
         for (String aside : asides) {
             if (drawing.width(aside, asideStyle) <= width - nameWidth - ASIDE_GAP) {
                 drawing.labelRight(line.x() + width, y, aside, asideStyle, Ink.MUTED, ground);
@@ -157,7 +161,7 @@ record ClientCard(
         double rest = line.width() - ClientIcon.WIDTH;
         if (isRow()
                 || client.kind() == StageClient.Kind.OTHER
-                || drawing.width(name(), TextStyle.TITLE) > rest) {
+                || drawing.width(client.name(), TextStyle.TITLE) > rest) {
             return line;
         }
         boolean produces = client.kind() == StageClient.Kind.PRODUCER;
@@ -174,21 +178,12 @@ record ClientCard(
         boolean hasRoom =
                 detail == ClientDetail.FULL
                         && !options.showsInternals()
-                        && drawing.width(name(), TextStyle.HEADING) + taken <= width;
+                        && drawing.width(client.name(), TextStyle.HEADING) + taken <= width;
         return hasRoom ? TextStyle.HEADING : TextStyle.TITLE;
     }
 
     private List<CardPart> all() {
         return Stream.concat(parts.stream(), extras.stream()).toList();
-    }
-
-    /// With the internals it is the exact client id, as in the views and in a terminal.
-    private String name() {
-        return name(client, options);
-    }
-
-    static String name(StageClient client, StageOptions options) {
-        return options.showsInternals() ? client.name() : TurnControl.nameOf(client.name());
     }
 
     /// With the internals a click on a member selects the member, which is more exact than its
@@ -202,7 +197,7 @@ record ClientCard(
             return new DrawnElement(
                     "member-" + member.memberId(),
                     DrawnElement.Role.MEMBER,
-                    name(client, options),
+                    client.name(),
                     member.assignment().isEmpty() ? "IDLE" : "OWNS",
                     Tooltips.of(group, member, client.lags())
                             + (view == null || view.inApp() ? "" : "\n" + Tooltips.of(view)),
@@ -212,14 +207,14 @@ record ClientCard(
         return new DrawnElement(
                 "client-" + client.name(),
                 DrawnElement.Role.CLIENT,
-                name(client, options),
+                client.name(),
                 client.isHere() ? "HERE" : "GONE",
                 options.showsInternals() && view != null ? Tooltips.of(view) : plainTip,
                 box,
                 new Subject.OfClient(client.name()));
     }
 
-    /// All that the card says, and the client id, which the card shows with a capital.
+    /// All that the card says.
     private String plainTip() {
         List<String> lines = new ArrayList<>();
         lines.add(say("client id %s", client.name()));

@@ -11,12 +11,12 @@ import java.util.List;
 
 /// The colours of clients and groups. They stay for the whole run, and the members of a group have
 /// the group's colour. Producers and consumers never share one, and none has the hue of one of the
-/// first three partitions.
+/// first partitions.
 public final class ClientColours {
     /// @param fill for marks
     record Colour(Ink fill, Ink text) {}
 
-    private static final List<Colour> WRITERS = List.of(hue(4), own(Ink.SLATE), hue(5));
+    private static final List<Colour> WRITERS = List.of(own(Ink.SLATE), hue(5));
     private static final List<Colour> READERS = List.of(hue(3), own(Ink.OLIVE), own(Ink.CYAN));
 
     private ClientColours() {}

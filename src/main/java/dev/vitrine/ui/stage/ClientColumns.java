@@ -3,6 +3,7 @@ package dev.vitrine.ui.stage;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Term;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.Box;
@@ -10,6 +11,9 @@ import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.sign.Note;
+import dev.vitrine.ui.sign.Place;
+import dev.vitrine.ui.sign.Placer;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 
@@ -18,6 +22,9 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.DoubleFunction;
+import java.util.function.Function;
+import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -26,7 +33,14 @@ import java.util.stream.Stream;
 /// then leaves clients out.
 final class ClientColumns {
     private static final double GAP_MIN = 14;
+    private static final double GAP_FOR_NOTES = 24;
     private static final double GAP_MAX = 48;
+
+    /// On a narrow stage cards stand side by side while each has this width, and a single one has
+    /// at most the other.
+    private static final double BAND_CARD_MIN = 140;
+
+    private static final double BAND_CARD_MAX = 300;
 
     /// What the columns keep free above the note on requests, which comes with the internals.
     private static final double NOTE_AIR = 8;
@@ -72,16 +86,105 @@ final class ClientColumns {
     }
 
     /// @return where the cards are
-    ClientPlaces draw(StageGeometry geometry) {
-        drawProducers(geometry.clients());
-        Box right = column(geometry.groups());
-        draw(right, consumers(right), "hidden-consumers");
+    ClientPlaces draw(Box producers, Box consumers) {
+        drawProducers(producers);
+        if (content.isNarrow()) {
+            drawBand(consumers, false);
+        } else {
+            Box right = column(consumers);
+            draw(right, consumers(right), "hidden-consumers");
+        }
         return places;
+    }
+
+    /// The height of the producers or the consumers on a narrow stage.
+    double bandHeight(double width, boolean produces) {
+        return band(new Box(0, 0, width, 0), produces).values().stream()
+                .mapToDouble(Box::bottom)
+                .max()
+                .orElse(0);
+    }
+
+    private void drawBand(Box band, boolean produces) {
+        band(band, produces).forEach((item, box) -> item.draw(drawing, box, highlight, places));
+    }
+
+    /// The items side by side, in as many lines as they need.
+    private Map<ColumnItem, Box> band(Box band, boolean produces) {
+        List<StageClient> clients =
+                produces ? StageClient.left(content) : StageClient.right(content);
+        DoubleFunction<List<ColumnItem>> items =
+                width ->
+                        produces
+                                ? producers(
+                                        clients,
+                                        options.showsInternals()
+                                                ? ClientDetail.SHORT
+                                                : ClientDetail.FULL,
+                                        0,
+                                        width)
+                                : consumers(clients, ClientDetail.SHORT, 0, width);
+        int perLine =
+                Math.clamp(
+                        items.apply(band.width()).size(),
+                        1,
+                        Math.max(1, (int) (band.width() / BAND_CARD_MIN)));
+        double width =
+                Math.min(
+                        BAND_CARD_MAX * Math.max(1, produces ? 1 : clients.size()),
+                        Math.floor((band.width() + GAP_MIN) / perLine - GAP_MIN));
+        double left = Math.round(band.centreX() - (perLine * (width + GAP_MIN) - GAP_MIN) / 2);
+        Map<ColumnItem, Box> boxes = new LinkedHashMap<>();
+        double top = band.y();
+        for (List<ColumnItem> line :
+                items.apply(width).stream().gather(Gatherers.windowFixed(perLine)).toList()) {
+            for (int i = 0; i < line.size(); i++) {
+                boxes.put(
+                        line.get(i),
+                        new Box(left + i * (width + GAP_MIN), top, width, line.get(i).height()));
+            }
+            top += line.stream().mapToDouble(ColumnItem::height).max().orElse(0) + GAP_MIN;
+        }
+        return boxes;
+    }
+
+    /// Asks the placer for what the rules say about the clients that have cards. It stands outside
+    /// of the cards.
+    void addNotes(Placer placer, Function<ClientView, List<Note>> rules) {
+        for (StageClient client :
+                Stream.concat(
+                                StageClient.left(content).stream(),
+                                StageClient.right(content).stream())
+                        .toList()) {
+            ClientView view = client.view();
+            Box card =
+                    client.kind() == StageClient.Kind.CONSUMER
+                            ? places.reader(client.name())
+                            : places.left(client.name());
+            if (view != null && card != null) {
+                placer.taken().reserve(card.inset(ClientPlaces.EDGE + 1));
+                List<Place> around =
+                        ClientPlaces.around(
+                                card,
+                                client.kind() != StageClient.Kind.CONSUMER && !content.isNarrow());
+                rules.apply(view).forEach(note -> placer.add(note, around));
+                new TableNote(
+                                new NoteOnCard(drawing, content, view, card.width()),
+                                client,
+                                summary.contents())
+                        .wrongKeys(summary.received())
+                        .forEach(note -> placer.add(note, around));
+            }
+        }
     }
 
     ClientPlaces drawProducers(Box whole) {
         Box left = column(whole);
-        draw(left, producers(left), "hidden-producers");
+        if (content.isNarrow()) {
+            drawBand(whole, true);
+        } else {
+            draw(left, producers(left), "hidden-producers");
+        }
         return places;
     }
 
@@ -200,8 +303,12 @@ final class ClientColumns {
                         : ClientColours.of(group).text();
         GroupHead head = new GroupHead(name, group, ink, content);
         List<ClientCard> cards = new ArrayList<>();
+        int perLine =
+                content.isNarrow()
+                        ? Math.clamp((int) (width / BAND_CARD_MIN), 1, Math.max(1, clients.size()))
+                        : 1;
         if (!detail.countsMembers()) {
-            double cardWidth = width - 2 * GroupFrame.PADDING;
+            double cardWidth = GroupFrame.cardWidth(width, perLine);
             clients.forEach(client -> cards.add(summary.card(client, detail, records, cardWidth)));
         }
         List<CardPart> lines = head.lines(drawing, detail, GroupFrame.inner(width));
@@ -210,7 +317,8 @@ final class ClientColumns {
                 lines,
                 clients,
                 cards.stream().filter(card -> !card.isOut()).toList(),
-                cards.stream().filter(ClientCard::isOut).toList());
+                cards.stream().filter(ClientCard::isOut).toList(),
+                perLine);
     }
 
     /// Adds the places of the clients that the step will start, or says that a column is empty.
@@ -357,17 +465,24 @@ final class ClientColumns {
                         (column.height() - basic) / (items.size() + 1), GAP_MIN, GAP_MAX);
         double next =
                 column.y() + Math.max(0, (column.height() - basic - gap * (items.size() - 1)) / 2);
+        // Notes stand in the gaps, so a card that has grown leaves what there is room for.
+        double least =
+                StageGeometry.clamp(
+                        (column.height() - items.stream().mapToDouble(ColumnItem::height).sum())
+                                / items.size(),
+                        GAP_MIN,
+                        GAP_FOR_NOTES);
         double[] tops = new double[items.size()];
         double free = column.y();
         for (int i = 0; i < tops.length; i++) {
             tops[i] = Math.round(Math.max(next, free));
             next += items.get(i).basicHeight() + gap;
-            free = tops[i] + items.get(i).height() + GAP_MIN;
+            free = tops[i] + items.get(i).height() + least;
         }
         double end = column.bottom();
         for (int i = tops.length - 1; i >= 0; i--) {
             tops[i] = Math.floor(Math.min(tops[i], end - items.get(i).height()));
-            end = tops[i] - GAP_MIN;
+            end = tops[i] - least;
         }
         return tops;
     }

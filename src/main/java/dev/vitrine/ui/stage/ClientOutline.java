@@ -76,7 +76,7 @@ record ClientOutline(
         Tint ground = start != null ? Tint.mix(Ink.ACCENT, 0.08, Ink.STAGE) : Tint.of(Ink.STAGE);
         Tint edge = Tint.of(start != null ? Ink.ACCENT : Ink.FAINT);
         drawing.add(new Shape.Plate(box, ClientCard.RADIUS, ground, edge, 1.5, Shape.Dash.DASHED));
-        String name = TurnControl.nameOf(client);
+        String name = client;
         drawing.sign("outline-" + client, name, box, new SignMeaning(null, about, null, Ink.TEXT));
         double y = box.centreY();
         if (start != null) {

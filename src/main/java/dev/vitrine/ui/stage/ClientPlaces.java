@@ -2,19 +2,51 @@ package dev.vitrine.ui.stage;
 
 import dev.vitrine.projection.snapshot.Snapshot.MemberView;
 import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.sign.Place;
+import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.ui.theme.Tint;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /// Where the cards of clients are, for the wires that end there. A client that is left out has no
 /// place.
 final class ClientPlaces {
+    /// How far a note on the edge of a card reaches into it.
+    static final double EDGE = 5;
+
+    /// How far a note may reach beyond a card, towards the brokers.
+    private static final double REACH = 70;
+
     private final Map<String, Box> left = new HashMap<>();
     private final Map<String, Box> readers = new HashMap<>();
     private final Map<String, Box> members = new HashMap<>();
     private final Map<String, Box> groups = new HashMap<>();
+
+    /// The places for notes outside of a card: below it, above it, or on its lower edge.
+    static List<Place> around(Box card, boolean reachesRight) {
+        double height = DrawingBuilder.PILL_HEIGHT;
+        return Stream.of(
+                        card.bottom() + 3,
+                        card.bottom() + height + 6,
+                        card.y() - height - 3,
+                        card.bottom() - EDGE)
+                .filter(y -> y >= 0)
+                .map(y ->
+                        Place.leftIn(
+                                new Box(
+                                        card.x(),
+                                        y,
+                                        card.width() + (reachesRight ? REACH : 0),
+                                        height),
+                                Tint.of(Ink.STAGE)))
+                .toList();
+    }
 
     void add(StageClient client, Box card) {
         boolean reads = client.kind() == StageClient.Kind.CONSUMER;

@@ -138,9 +138,9 @@ enum ClientState {
         return CardBadge.pill("state-client-" + client, say(word), isFilled, meaning);
     }
 
-    Note note(GridNotes notes, String client) {
+    Note note(String client) {
         SignMeaning meaning = SignMeaning.of(Sign.STATE, ink, new Subject.OfClient(client));
-        return notes.note(
+        return Note.of(
                 "state-client-" + client,
                 isFilled ? Note.Look.FILLED_PILL : Note.Look.PILL,
                 meaning,

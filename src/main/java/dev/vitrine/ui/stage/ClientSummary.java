@@ -1,14 +1,17 @@
 package dev.vitrine.ui.stage;
 
 import static dev.vitrine.text.Texts.say;
+import static dev.vitrine.ui.draw.NumberFormats.grouped;
 
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.projection.snapshot.ClientsFold;
 import dev.vitrine.projection.snapshot.OutsideClient;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.Link;
+import dev.vitrine.projection.snapshot.Snapshot.Produced;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.model.OutsideClientText;
 import dev.vitrine.ui.theme.Ink;
@@ -18,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /// Makes the card of a client from the snapshot. [ProducerSummary], [ConsumerSummary] and
 /// [OutsideSummary] have what only one kind of client says.
@@ -90,6 +94,7 @@ record ClientSummary(
                     !order.isEmpty()
                             && (options.refersTo(Sign.ORDER, subject)
                                     || (!consumer.isOneOfMany()
+                                            && content.chapterWants(Sign.ORDER)
                                             && CardPart.heightOf(order)
                                                     <= records * CardPart.Line.HEIGHT));
             List<CardPart> changed =
@@ -99,7 +104,17 @@ record ClientSummary(
                 extras.addAll(
                         showsOrder
                                 ? order
-                                : consumer.received(received, table.isEmpty() ? records : 0));
+                                : consumer.received(
+                                        received,
+                                        table.isEmpty()
+                                                        && (!content.isFocused()
+                                                                || content.names(subject)
+                                                                || content.names(
+                                                                        new Subject.OfGroup(
+                                                                                client
+                                                                                        .groupName())))
+                                                ? records
+                                                : 0));
             }
         } else if (client.kind() == StageClient.Kind.PRODUCER && view != null) {
             ProducerSummary producer = new ProducerSummary(drawing, content, view, width);
@@ -129,7 +144,7 @@ record ClientSummary(
                                 ? asked
                                 : new ProducerNote(drawing, content, contents, view, ink, width)
                                         .parts(
-                                                records > 0
+                                                (records > 0 && content.chapterWants(Sign.NOTE))
                                                         || options.refersTo(Sign.NOTE, subject)));
             }
         }
@@ -169,12 +184,43 @@ record ClientSummary(
                         .filter(each -> each.reader().name().equals(view.name()))
                         .toList();
         boolean hasRoom = detail.compareTo(ClientDetail.SHORT) <= 0;
-        if ((own.isEmpty() && hasRoom)
+        if ((own.isEmpty()
+                        && hasRoom
+                        && content.chapterWants(
+                                Sign.ISOLATION,
+                                Sign.ABORTED,
+                                Sign.LAST_STABLE_OFFSET,
+                                Sign.TRANSACTION))
                 || options.refersTo(Sign.ISOLATION, new Subject.OfClient(view.name()))) {
             parts.addAll(new TransactionWords(drawing, content, view, width).ofConsumer(ink));
         }
         if (options.isLesson() || hasRoom) {
-            own.forEach(each -> parts.addAll(each.parts(drawing, content, ink, width)));
+            own.forEach(each -> parts.addAll(written(each.writer(), ink, width)));
+        }
+        return parts;
+    }
+
+    /// What the card says about the writing. A text that refers to the producer means these words.
+    private List<CardPart> written(ClientView writer, Ink ink, double width) {
+        Produced totals = Objects.requireNonNullElse(writer.produced(), Produced.NOTHING);
+        String text = say("has written %s to %s", grouped(totals.acknowledged()), writer.topic());
+        List<CardPart> lines =
+                CardPart.Line.wrapped(
+                        drawing, text, TextStyle.STRONG, Ink.TEXT, CardNote.inner(width));
+        lines.addAll(
+                new TransactionWords(drawing, content, writer, CardNote.inner(width)).ofProducer());
+        Subject subject = new Subject.OfClient(writer.name());
+        List<CardPart> parts = new ArrayList<>();
+        parts.add(
+                new CardNote(
+                        "writes-" + writer.name(),
+                        lines,
+                        false,
+                        new SignMeaning(null, List.of(subject), null, ink)));
+        if (content.options().refersTo(Sign.NAME_TAG, subject)) {
+            StageClient client =
+                    new StageClient(writer.name(), StageClient.Kind.PRODUCER, writer, null, null);
+            parts.addAll(new NameTag(drawing, content, client, width).parts());
         }
         return parts;
     }
@@ -182,7 +228,7 @@ record ClientSummary(
     private List<CardBadge> badges(
             StageClient client, @Nullable ClientState state, ClientDetail detail) {
         List<CardBadge> badges = new ArrayList<>();
-        if (state != null) {
+        if (state != null && (state != ClientState.WORKING || content.wants(Sign.STATE))) {
             badges.add(state.pill(client.name()));
         }
         QuotaNotes.badge(content.snapshot(), client).ifPresent(badges::add);

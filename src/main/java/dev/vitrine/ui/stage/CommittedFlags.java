@@ -13,7 +13,6 @@ import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.log.OffsetWindow;
-import dev.vitrine.ui.stage.ReaderMarks.Reader;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 
@@ -168,7 +167,7 @@ record CommittedFlags(SignLines lines, boolean isNamed, StageOptions options) {
                         cell.bottom() + RecordMeasures.READ,
                         cell.width(),
                         RecordMeasures.OFFSETS);
-        if (new FreeRoom(drawing, below).hasNoText(below.inset(2))) {
+        if (lines.taken().hasNoText(below.inset(2))) {
             drawing.add(new Shape.Plate(cell, RADIUS, null, ink, POLE, Shape.Dash.SOLID));
             drawing.labelCentred(cell.centreX(), below.centreY(), number, TextStyle.MONO, ink, on);
         }
@@ -190,6 +189,9 @@ record CommittedFlags(SignLines lines, boolean isNamed, StageOptions options) {
             double from = isAbove ? box.y() : cells.bottom() + BELOW_CELLS;
             double to = isAbove ? cells.y() + cells.height() / 3 : box.bottom();
             Box pole = new Box(x - POLE / 2, from, POLE, to - from);
+            if (isAbove && !lines.taken().hasNoText(pole)) {
+                pole = new Box(pole.x(), from, POLE, cells.y() - from);
+            }
             drawing.add(new Shape.Plate(pole, 1, ink, null, 0, Shape.Dash.SOLID));
         }
         boolean isNothing = reader.committed() < 0;

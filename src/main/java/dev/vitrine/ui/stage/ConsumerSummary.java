@@ -68,7 +68,7 @@ record ConsumerSummary(StageContent content, StageClient consumer, @Nullable Cli
         }
         NoteOnCard note = new NoteOnCard(drawing, content, view, width);
         List<CardPart> notes = new ArrayList<>(new StartNote(note, consumer).parts());
-        boolean hasRoom = detail == ClientDetail.FULL && content.options().references().isEmpty();
+        boolean hasRoom = detail == ClientDetail.FULL && !content.isFocused();
         notes.addAll(new FailureNote(note, consumer).parts(hasRoom));
         notes.addAll(new ReturnNote(note, consumer).parts());
         return notes;
@@ -147,7 +147,11 @@ record ConsumerSummary(StageContent content, StageClient consumer, @Nullable Cli
             parts.addAll(warning(drawing, say("its place is kept"), width));
         }
         // In lessons a chip means that the member owns the partition.
-        if (hasNames && !(group.isShared() && options.isLesson())) {
+        if (hasNames
+                && !(group.isShared() && options.isLesson())
+                && (!content.isFocused()
+                        || content.partitions().size() > 1
+                        || group.members().size() > 1)) {
             parts.addAll(CardPart.Partitions.wrapped(drawing, content, group, shown, width));
         }
         return parts;

@@ -9,7 +9,6 @@ import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.log.OffsetWindow;
-import dev.vitrine.ui.stage.ReaderMarks.Reader;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 import dev.vitrine.workload.GroupPosition;
@@ -26,14 +25,11 @@ record ContinuedMark(SignLines lines, Readings readings, boolean knowsCommits) {
     private static final double GAP = 5;
     private static final double WIDTH = 1.5;
 
-    /// @return false if the spare line has no room for it
-    boolean below() {
-        return draw(lines.spare());
-    }
-
-    /// Takes what the flags have left of the line above the cells.
-    void above() {
-        draw(lines.above());
+    /// In the spare line, or else above the cells.
+    void draw() {
+        if (!draw(lines.spare())) {
+            draw(lines.above());
+        }
     }
 
     private boolean draw(@Nullable Box line) {
@@ -68,10 +64,10 @@ record ContinuedMark(SignLines lines, Readings readings, boolean knowsCommits) {
         String offset = NumberFormats.grouped(readings.began(last));
         String place =
                 knowsCommits && readings.beganAtCommit(last) ? say("committed %s", offset) : offset;
-        String name = TurnControl.nameOf(last.after().consumer());
+        String name = last.after().consumer();
         Reader reader = readings.reader();
         if (new GroupPosition(reader.reads(), reader.knownFrom()).endsLate(reader.committed())) {
-            String other = TurnControl.nameOf(last.before().consumer());
+            String other = last.before().consumer();
             return List.of(
                     say("done twice: first by %s, then too late by %s", other, name),
                     say("%s finished it too late", name),

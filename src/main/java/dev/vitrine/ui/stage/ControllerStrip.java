@@ -26,10 +26,6 @@ record ControllerStrip(double left, double right, int count) {
     /// A narrower strip leaves no room for a request.
     private static final double REQUEST_FROM = 700;
 
-    static ControllerStrip of(StageGeometry geometry, int count) {
-        return new ControllerStrip(geometry.clients().x(), geometry.groups().right(), count);
-    }
-
     double height() {
         return count == 0 ? 0 : frame().bottom();
     }

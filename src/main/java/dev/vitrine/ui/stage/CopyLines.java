@@ -9,6 +9,7 @@ import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.draw.TakenPlaces;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 
@@ -43,8 +44,14 @@ final class CopyLines {
     private final Replication replication;
     private final StageGeometry geometry;
     private final int hue;
+    private final TakenPlaces taken;
 
-    private CopyLines(DrawingBuilder drawing, Replication replication, StageGeometry geometry) {
+    private CopyLines(
+            DrawingBuilder drawing,
+            Replication replication,
+            StageGeometry geometry,
+            TakenPlaces taken) {
+        this.taken = taken;
         this.drawing = drawing;
         this.replication = replication;
         this.geometry = geometry;
@@ -61,9 +68,14 @@ final class CopyLines {
                 && geometry.cards().stream().allMatch(card -> card.x() == first.x());
     }
 
-    static void draw(DrawingBuilder drawing, StageContent content, StageGeometry geometry) {
+    static void draw(
+            DrawingBuilder drawing,
+            StageContent content,
+            StageGeometry geometry,
+            TakenPlaces taken) {
         if (areDrawn(content, geometry)) {
-            new CopyLines(drawing, Replication.ofOnly(content).orElseThrow(), geometry).draw();
+            new CopyLines(drawing, Replication.ofOnly(content).orElseThrow(), geometry, taken)
+                    .draw();
         }
     }
 
@@ -108,7 +120,12 @@ final class CopyLines {
         path(List.of(x - HEAD, x, x + HEAD), List.of(back, end, back), Shape.Dash.SOLID);
         String text = say("copies");
         double centre = x + HEAD + WORDS_GAP + drawing.pillWidth(text) / 2;
-        return line.union(drawing.pill(centre, y, text, Ink.hueText(hue), false));
+        double width = drawing.pillWidth(text);
+        double height = DrawingBuilder.PILL_HEIGHT;
+        boolean hasWord =
+                replication.content().wants(Sign.COPY_LINE)
+                        && taken.isFree(new Box(centre - width / 2, y - height / 2, width, height));
+        return hasWord ? line.union(drawing.pill(centre, y, text, Ink.hueText(hue), false)) : line;
     }
 
     /// It leaves the leader's card at the nearer corner, so that it crosses no consumer's wire.
@@ -138,19 +155,20 @@ final class CopyLines {
     /// @param side of the words: 1 for the right, -1 for the left
     private Box barrier(int follower, double x, double y, int side) {
         Box bar = new Box(x - BAR_WIDTH / 2, y - BAR_HEIGHT / 2, BAR_WIDTH, BAR_HEIGHT);
-        Tint red = Tint.of(Ink.DANGER);
-        drawing.add(new Shape.Plate(bar, BAR_HEIGHT / 2, red, null, 0, Shape.Dash.SOLID));
+        drawing.add(
+                new Shape.Plate(
+                        bar, BAR_HEIGHT / 2, Tint.of(Ink.WARNING_TEXT), null, 0, Shape.Dash.SOLID));
         double centre = x + side * (BAR_WIDTH / 2 + WORDS_GAP + drawing.pillWidth(stopped()) / 2);
-        Box box = bar.union(drawing.pill(centre, y, stopped(), Ink.DANGER_TEXT, true));
+        Box box = bar.union(drawing.pill(centre, y, stopped(), Ink.WARNING_TEXT, true));
         drawing.sign(
                 id("barrier", follower),
                 stopped(),
                 box,
-                SignMeaning.of(Sign.BARRIER, Ink.DANGER_TEXT, replication.replica(follower)));
+                SignMeaning.of(Sign.BARRIER, Ink.WARNING_TEXT, replication.replica(follower)));
         return box;
     }
 
-    static String stopped() {
+    private static String stopped() {
         return say("copying stopped");
     }
 

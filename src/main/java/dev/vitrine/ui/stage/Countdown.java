@@ -4,15 +4,16 @@ import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
-import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.projection.snapshot.Timeouts.Timeout;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
-import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.sign.Note;
+import dev.vitrine.ui.sign.Place;
+import dev.vitrine.ui.sign.Placer;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 
@@ -26,7 +27,6 @@ import java.util.Optional;
 record Countdown(
         StageContent content, String id, Timeout timeout, List<Subject> about, boolean isNamed) {
     private static final long SECOND_MS = 1_000;
-    private static final long MINUTE_MS = 60 * SECOND_MS;
 
     private static final double CLOCK_RADIUS = 6;
     private static final double PEN = 1.5;
@@ -41,37 +41,37 @@ record Countdown(
     private static final double GAP = 4;
     private static final double WASH = 0.1;
 
-    /// Draws the countdowns of brokers, after all else on their cards.
-    static void onBrokers(DrawingBuilder drawing, StageContent content, BrokerCards brokers) {
-        for (NodeView node : content.brokers()) {
-            Box card = brokers.card(node.id());
-            if (card != null) {
-                new Countdowns(content)
-                        .of(node)
-                        .ifPresent(its -> its.onCard(drawing, card, brokers.headerY(node.id())));
-            }
-        }
+    /// @param places the best first
+    void add(DrawingBuilder drawing, Placer placer, List<Place> places) {
+        placer.add(
+                isNamed,
+                () -> {
+                    for (String text : List.of(text(), shortText())) {
+                        for (Place place : places) {
+                            double width =
+                                    Math.ceil(drawing.width(text, TextStyle.STRONG))
+                                            + CLOCK_ROOM
+                                            + PADDING;
+                            Optional<Box> free =
+                                    placer.find(place, width, DrawingBuilder.PILL_HEIGHT);
+                            if (free.isPresent()) {
+                                draw(drawing, free.get(), List.of(text));
+                                return;
+                            }
+                        }
+                    }
+                });
     }
 
-    /// In the header. One that a text refers to may take any free place of the card.
-    private void onCard(DrawingBuilder drawing, Box card, double headerY) {
-        FreeRoom room = new FreeRoom(drawing, card.inset(CardRows.BAND_INSET));
-        double height = DrawingBuilder.PILL_HEIGHT;
-        double top = Math.round(headerY - height / 2);
-        double lowest = isNamed ? card.bottom() - height : top;
-        for (double y = top; y <= lowest; y += GAP) {
-            for (String text : List.of(text(), shortText())) {
-                double width = Math.ceil(drawing.width(text, TextStyle.STRONG));
-                Box first =
-                        new Box(room.area().x(), y, width + CLOCK_ROOM + PADDING + 2 * GAP, height);
-                Optional<Box> free = room.rightOf(first);
-                if (free.isPresent()) {
-                    Box box = new Box(free.get().x() + GAP, y, first.width() - 2 * GAP, height);
-                    draw(drawing, box, List.of(text));
-                    return;
-                }
-            }
-        }
+    /// Without the clock, for a low card.
+    Note note() {
+        return Note.of(
+                        id,
+                        Note.Look.PILL,
+                        new SignMeaning(Sign.COUNTDOWN, about, null, ink()),
+                        text(),
+                        shortText())
+                .named(isNamed);
     }
 
     /// For a client's card, on as many lines as it needs.
@@ -139,19 +139,21 @@ record Countdown(
 
     private String text() {
         return timeout.hasRunOut()
-                ? say("%s for %s", cause(), length(timeout.limitMs())) + ": " + effect()
+                ? say("%s for %s", cause(), Durations.of(timeout.limitMs())) + ": " + effect()
                 : cause() + ": " + shortText();
     }
 
     /// Without the cause.
     private String shortText() {
         if (timeout.hasRunOut() || content.isStill()) {
-            return say("%s after %s", effect(), length(timeout.limitMs()));
+            return say("%s after %s", effect(), Durations.of(timeout.limitMs()));
         }
         long leftMs = timeout.leftMs(content.nowMs());
         return leftMs == 0
                 ? say("%s any moment", effect())
-                : say("%s in %s", effect(), length(Math.ceilDiv(leftMs, SECOND_MS) * SECOND_MS));
+                : say(
+                        "%s in %s",
+                        effect(), Durations.of(Math.ceilDiv(leftMs, SECOND_MS) * SECOND_MS));
     }
 
     private String cause() {
@@ -171,11 +173,5 @@ record Countdown(
             case BROKER_SESSION -> say("counts as dead");
             case MEMBER_SESSION, POLL -> say("thrown out");
         };
-    }
-
-    /// `5 s`, `1.5 s`, `10 min`
-    static String length(long ms) {
-        boolean isWhole = ms % SECOND_MS == 0 && ms < 2 * MINUTE_MS;
-        return isWhole ? ms / SECOND_MS + " s" : NumberFormats.duration(ms);
     }
 }

@@ -36,9 +36,7 @@ record EpochBands(LogSigns signs) {
         DrawingBuilder drawing = signs.drawing();
         double top = cells.bottom() + RecordMeasures.READ + RecordMeasures.OFFSETS + 1;
         Box band = new Box(cells.x(), top, cells.width(), RecordMeasures.MARK);
-        if (!signs.room().area().contains(band)) {
-            return;
-        }
+
         int hue = Ink.hueOfEpoch(epoch);
         Ink ink = Ink.hueText(hue);
         Tint fill = Tint.mix(Ink.hue(hue), WASH, Ink.CARD);

@@ -3,14 +3,17 @@ package dev.vitrine.ui.stage;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.config.QuotaKey;
+import dev.vitrine.event.AclRule;
 import dev.vitrine.event.Event;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.fault.LinkEnd;
+import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
-import dev.vitrine.projection.snapshot.ClientNames;
 import dev.vitrine.projection.snapshot.Delivery;
 import dev.vitrine.projection.snapshot.Delivery.Attempt;
+import dev.vitrine.projection.snapshot.Denial;
 import dev.vitrine.projection.snapshot.FrameTraffic.Held;
+import dev.vitrine.projection.snapshot.NumberedName;
 import dev.vitrine.projection.snapshot.RequestApi;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
@@ -18,6 +21,7 @@ import dev.vitrine.projection.snapshot.Snapshot.Produced;
 import dev.vitrine.projection.snapshot.Snapshot.TopicView;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.projection.snapshot.Throttling;
+import dev.vitrine.ui.theme.Ink;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -75,8 +79,7 @@ record Exchange(ClientView producer, Kind kind, Attempt attempt, int held, int p
         List<Exchange> all = new ArrayList<>();
         if (!content.options().showsInternals()) {
             for (ClientView client : content.left()) {
-                if (client.produces()
-                        && !RefusedLines.replaces(content, client.name(), client.topic())) {
+                if (client.produces() && !isDenied(content, client.name(), client.topic())) {
                     all.addAll(of(content, client));
                 }
             }
@@ -98,12 +101,24 @@ record Exchange(ClientView producer, Kind kind, Attempt attempt, int held, int p
                                     || (each.isRepeat() && !delivery.hasFailed())
                             : each.result() == Delivery.Result.REFUSED;
             // An arrow from a broker that is down would look like a new answer.
-            boolean isOver = each.result() == Delivery.Result.STORED && !content.isUp(each.node());
+            boolean isOver =
+                    each.result() == Delivery.Result.STORED
+                            && (!content.isUp(each.node())
+                                    || !content.wants(
+                                            Sign.ANSWER,
+                                            Sign.SENT_AGAIN,
+                                            Sign.TWICE,
+                                            Sign.BARRIER,
+                                            Sign.OVERTAKEN));
             if (isShown && !isStopped && !isOver) {
                 all.add(new Exchange(producer, kind(each.result()), each, 0));
             }
         }
         all.addAll(stopped);
+        if (!content.wants(Sign.BARRIER) && all.stream().anyMatch(each -> !each.kind.isBroken())) {
+            // Two tries are two moments.
+            all.removeIf(each -> each.kind.isBroken());
+        }
         if (all.stream().allMatch(each -> each.kind.isBroken())) {
             MetadataQuestion.of(content, producer).ifPresent(all::add);
         }
@@ -178,6 +193,16 @@ record Exchange(ClientView producer, Kind kind, Attempt attempt, int held, int p
                 .orElse(new Attempt(node, List.of(), Delivery.Result.WAITING, "", 1));
     }
 
+    /// Whether a client may not use a topic. Then its line ends before the broker.
+    static boolean isDenied(StageContent content, String client, String topic) {
+        return switch (content.snapshot().rights().denials().get(client)) {
+            case Denial.OfRight right ->
+                    right.isOfTopic(topic) || !right.resourceType().equals(AclRule.TOPIC);
+            case Denial.OfLogin _ -> true;
+            case null -> false;
+        };
+    }
+
     static boolean isProduce(Held frame) {
         return RequestApi.of(frame.apiKey()) == RequestApi.PRODUCE
                 && (frame.from() == Event.OUTSIDE || frame.to() == Event.OUTSIDE);
@@ -187,7 +212,7 @@ record Exchange(ClientView producer, Kind kind, Attempt attempt, int held, int p
         return content.snapshot()
                 .traffic()
                 .faults()
-                .isCut(ClientNames.endOf(client), LinkEnd.of(node));
+                .isCut(NumberedName.endOf(client), LinkEnd.of(node));
     }
 
     int node() {
@@ -237,7 +262,7 @@ record Exchange(ClientView producer, Kind kind, Attempt attempt, int held, int p
                     held > 1 && partitions().size() == 1 && options.explains(Term.BATCH)
                             ? say("%s batches held", held)
                             : say("held");
-            case THROTTLED -> say("must wait %s", LingeringNote.length(pauseMs));
+            case THROTTLED -> say("must wait %s", Durations.of(pauseMs));
             case REQUEST_LOST -> say("never arrived");
             case UNANSWERED -> say("no answer");
             case ANSWER_HELD -> say("answer held");
@@ -292,6 +317,23 @@ record Exchange(ClientView producer, Kind kind, Attempt attempt, int held, int p
                     default -> "";
                 };
         return why.isEmpty() ? say("refused") : say("refused: %s", why);
+    }
+
+    Ink answerInk() {
+        if (!error().isEmpty()) {
+            return Ink.DANGER_TEXT;
+        }
+        if (kind() == Kind.METADATA) {
+            return Ink.ACCENT;
+        }
+        return kind() == Kind.WAITING ? Ink.WARNING_TEXT : Ink.GOOD_TEXT;
+    }
+
+    /// What is only held or slowed down is not lost.
+    Ink barrierInk() {
+        return kind == Kind.REQUEST_HELD || kind == Kind.ANSWER_HELD || kind == Kind.THROTTLED
+                ? Ink.WARNING_TEXT
+                : Ink.DANGER_TEXT;
     }
 
     /// All that its signs belong to.

@@ -151,7 +151,7 @@ final class ExchangeLane {
         if (again.isShown()) {
             Box box = centred(again, y - above());
             boolean asks = kind == Kind.METADATA;
-            Ink ink = asks ? answerInk() : Ink.hueText(hue);
+            Ink ink = asks ? exchange.answerInk() : Ink.hueText(hue);
             again.draw(drawing, box, ink, false);
             sign(
                     drawing,
@@ -164,22 +164,22 @@ final class ExchangeLane {
         Box stop = null;
         if (kind.stopsRequest()) {
             Box bar = LineMarks.barAt(barX(), y, REQUEST_BAR);
-            LineMarks.bar(drawing, bar);
+            LineMarks.bar(drawing, bar, exchange.barrierInk());
             stop = records == null ? bar : bar.union(records);
         } else if (kind.stopsAnswer()) {
             stop = drawStoppedAnswer(drawing, top);
         } else if (answer.isShown()) {
             Box box = answer.at(answerX(), top);
-            Tint tint = Tint.of(answerInk());
+            Tint tint = Tint.of(exchange.answerInk());
             if (kind != Kind.WAITING) {
                 arrow(drawing, box.x() - TIP + 2, box.centreY(), tint);
             }
-            answer.draw(drawing, box, answerInk(), kind != Kind.WAITING);
-            sign(drawing, Sign.ANSWER, answer, box, answerInk());
+            answer.draw(drawing, box, exchange.answerInk(), kind != Kind.WAITING);
+            sign(drawing, Sign.ANSWER, answer, box, exchange.answerInk());
         }
         if (stop != null) {
             boolean isPause = kind == Kind.THROTTLED;
-            Ink ink = isPause ? Ink.WARNING_TEXT : Ink.DANGER_TEXT;
+            Ink ink = exchange.barrierInk();
             if (barrier.isShown()) {
                 double x = Math.min(stop.centreX() - barrier.width() / 2, right - barrier.width());
                 Box words = barrier.at(Math.max(left + AIR, x), top + answerHeight());
@@ -206,14 +206,14 @@ final class ExchangeLane {
         double y = Math.round(top + (answerHeight() - AIR) / 2);
         double x = answer.isShown() ? answerX() : centre() + TIP / 2;
         Box bar = LineMarks.barAt(x - TIP, y, ANSWER_BAR);
-        Tint tint = Tint.of(answer.isShown() ? answerInk() : Ink.FAINT);
+        Tint tint = Tint.of(answer.isShown() ? exchange.answerInk() : Ink.FAINT);
         arrow(drawing, bar.right() + 2, y, tint);
-        LineMarks.bar(drawing, bar);
+        LineMarks.bar(drawing, bar, exchange.barrierInk());
         if (!answer.isShown()) {
             return bar;
         }
         Box box = answer.at(x, y - answer.height() / 2);
-        answer.draw(drawing, box, answerInk(), false);
+        answer.draw(drawing, box, exchange.answerInk(), false);
         return bar.union(box);
     }
 
@@ -225,16 +225,6 @@ final class ExchangeLane {
 
     private double answerX() {
         return Math.min(centre() - (answer.width() - TIP) / 2, right - answer.width());
-    }
-
-    private Ink answerInk() {
-        if (!exchange.error().isEmpty()) {
-            return Ink.DANGER_TEXT;
-        }
-        if (exchange.kind() == Kind.METADATA) {
-            return Ink.ACCENT;
-        }
-        return exchange.kind() == Kind.WAITING ? Ink.WARNING_TEXT : Ink.GOOD_TEXT;
     }
 
     private Box centred(WrappedPill pill, double top) {

@@ -18,12 +18,10 @@ import java.util.Optional;
 /// Says in plain words why a consumer has failed, or what it would do with a record that it cannot
 /// process.
 record FailureNote(NoteOnCard note, StageClient consumer) {
-    /// The exception of a program that cannot process a record.
-    static final String PROCESSING = "ProcessingException";
 
     private static final Map<String, String> REASONS =
             Map.of(
-                    PROCESSING,
+                    Readings.PROCESSING_EXCEPTION,
                     english("could not process a record"),
                     "FencedInstanceIdException",
                     english("a newer program has taken its name"),
@@ -61,7 +59,9 @@ record FailureNote(NoteOnCard note, StageClient consumer) {
                         .toList();
         if (stuck.size() != 1
                 || all.size() < 2
-                || !all.stream().allMatch(each -> Objects.equals(each.exception(), PROCESSING))) {
+                || !all.stream()
+                        .allMatch(each ->
+                                Objects.equals(each.exception(), Readings.PROCESSING_EXCEPTION))) {
             return Optional.empty();
         }
         return Optional.of(

@@ -25,6 +25,7 @@ import dev.vitrine.ui.sign.Note;
 import dev.vitrine.ui.sign.Note.Look;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.workload.ConsumerPlan;
+import dev.vitrine.workload.GroupPosition.Read;
 
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +41,7 @@ import java.util.stream.Stream;
 
 /// Says for each column of readers in the grid who reads which partition, and how far.
 record GridReaders(
-        StageContent content, RecordContents contents, Highlight highlight, GridNotes notes) {
+        StageContent content, RecordContents contents, Highlight highlight, SignRules rules) {
 
     /// The elements get their places in the grid.
     private static final Box NOWHERE = new Box(0, 0, 0, 0);
@@ -72,6 +73,10 @@ record GridReaders(
 
     private StageOptions options() {
         return content.options();
+    }
+
+    private Note note(String id, Look look, SignMeaning meaning, String... forms) {
+        return content.marked(Note.of(id, look, meaning, forms));
     }
 
     private int ordinal(String name) {
@@ -172,16 +177,16 @@ record GridReaders(
         if (group.state().isRebalancing() && options().explains(Term.REBALANCE)) {
             SignMeaning meaning = SignMeaning.of(Sign.STATE, Ink.WARNING_TEXT, subject);
             all.add(
-                    notes.note(
+                    note(
                             "state-group-" + group.name(),
                             Look.FILLED_PILL,
                             meaning,
                             say("rebalancing")));
         }
-        if (options().explains(Term.LAG) && group.isLagKnown()) {
+        if (options().explains(Term.LAG) && group.isLagKnown() && content.chapterWants(Sign.LAG)) {
             SignMeaning meaning = new SignMeaning(Sign.LAG, about, null, ink);
             all.add(
-                    notes.note(
+                    note(
                             "lag-" + group.name(),
                             Look.STRONG,
                             meaning,
@@ -190,7 +195,7 @@ record GridReaders(
         SignMeaning generation = SignMeaning.of(Sign.GENERATION, ink, subject);
         if (options().refersTo(generation)) {
             String text = say("generation %s", grouped(group.generation()));
-            all.add(notes.note("generation-" + group.name(), Look.PILL, generation, text));
+            all.add(note("generation-" + group.name(), Look.PILL, generation, text));
         }
         return all;
     }
@@ -240,7 +245,7 @@ record GridReaders(
 
     private Member member(StageClient client) {
         ClientView view = client.view();
-        List<Note> own = new ArrayList<>(view == null ? List.of() : notes.obstacles(view));
+        List<Note> own = new ArrayList<>(view == null ? List.of() : rules.ofClient(view));
         List<Subject> about = new ArrayList<>(List.of(new Subject.OfClient(client.name())));
         ClientState state = ClientState.of(client, content, contents);
         if (state == null
@@ -251,10 +256,26 @@ record GridReaders(
             state = ClientState.IDLE;
         }
         if (state != null) {
-            Note note = state.note(notes, client.name());
+            Note note = content.marked(state.note(client.name()));
             if (note.isNamed() || (state != ClientState.WORKING && state != ClientState.BUSY)) {
                 own.addFirst(note);
             }
+        }
+        new Countdowns(content)
+                .of(client)
+                .map(Countdown::note)
+                .filter(it -> it.isNamed() || !content.isFocused())
+                .ifPresent(own::add);
+        if (view != null && Readings.PROCESSING_EXCEPTION.equals(view.exception())) {
+            Stream.of(
+                            note(
+                                    "failure-" + client.name(),
+                                    Look.STRONG,
+                                    SignMeaning.of(Sign.FAILURE, Ink.DANGER_TEXT, about.getFirst()),
+                                    say("could not process a record"),
+                                    say("bad record")))
+                    .filter(Note::isNamed)
+                    .forEach(own::add);
         }
         Ink ink = ClientColours.ink(client);
         for (Pipeline pipeline : content.pipelines()) {
@@ -263,7 +284,7 @@ record GridReaders(
                 about.add(new Subject.OfClient(writer.name()));
                 SignMeaning meaning = SignMeaning.of(Sign.NOTE, Ink.MUTED, about.getLast());
                 own.add(
-                        notes.note(
+                        note(
                                 "writes-" + writer.name(),
                                 Look.QUIET,
                                 meaning,
@@ -275,7 +296,7 @@ record GridReaders(
         }
         String tip = say("client id %s", client.name());
         return new Member(
-                ClientCard.name(client, options()),
+                client.name(),
                 ClientCard.element(client, options(), tip, NOWHERE)
                         .with(new SignMeaning(null, about, null, ink)),
                 client.isHere(),
@@ -291,13 +312,13 @@ record GridReaders(
         if (stale != null && !stale.over()) {
             SignMeaning meaning = SignMeaning.of(Sign.METADATA, Ink.WARNING_TEXT, subject);
             all.add(
-                    notes.note("stale-" + client.name(), Look.PILL, meaning, stale.text())
+                    note("stale-" + client.name(), Look.PILL, meaning, stale.text())
                             .withTip(stale.tip()));
         }
         QuotaNotes.badge(content.snapshot(), client)
                 .ifPresent(badge ->
                         all.add(
-                                notes.note(
+                                note(
                                         "throttled-" + client.name(),
                                         Look.PILL,
                                         SignMeaning.of(Sign.THROTTLED, badge.ink(), subject),
@@ -309,7 +330,7 @@ record GridReaders(
                         .findFirst()
                         .ifPresent(text ->
                                 all.add(
-                                        notes.note(
+                                        note(
                                                 "has-read-" + client.name(),
                                                 Look.QUIET,
                                                 quiet,
@@ -319,7 +340,7 @@ record GridReaders(
 
     private Member outline(ConsumerPlan plan) {
         Subject subject = new Subject.OfClient(plan.name());
-        String name = TurnControl.nameOf(plan.name());
+        String name = plan.name();
         SignMeaning state = SignMeaning.of(Sign.NOTE, Ink.MUTED, subject);
         return new Member(
                 name,
@@ -333,9 +354,7 @@ record GridReaders(
                         .with(new SignMeaning(null, List.of(subject), null, Ink.TEXT)),
                 false,
                 false,
-                List.of(
-                        notes.note(
-                                "coming-" + plan.name(), Look.QUIET, state, say("not here yet"))));
+                List.of(note("coming-" + plan.name(), Look.QUIET, state, say("not here yet"))));
     }
 
     /// The members of a share group read a partition together, so they have one card.
@@ -377,7 +396,7 @@ record GridReaders(
         if (lag != null && lag.lag() != Lag.UNKNOWN) {
             String offset = grouped(lag.committed());
             committed =
-                    notes.note(
+                    note(
                                     "committed" + at,
                                     Look.STRONG,
                                     flag.at(lag.committed(), lag.committed() + 1),
@@ -392,10 +411,10 @@ record GridReaders(
                     waiting(partition, lag, new SignMeaning(Sign.LAG, about, null, head.ink()), at);
         } else if (partition.highWatermark() > 0 || options().refersTo(flag)) {
             committed =
-                    notes.note("committed" + at, Look.QUIET, flag, say("nothing committed"), "–")
+                    note("committed" + at, Look.QUIET, flag, say("nothing committed"), "–")
                             .withTip(lag == null ? "" : Tooltips.of(lag));
             waiting =
-                    notes.note(
+                    note(
                                     "lag" + at,
                                     Look.QUIET,
                                     SignMeaning.of(Sign.NOTE, Ink.MUTED, about.getFirst()),
@@ -408,13 +427,13 @@ record GridReaders(
                 knowsCommits ? committed : null,
                 knowsCommits || options().explains(Term.LAG) ? waiting : null,
                 unowned(readers.getFirst(), id, at),
-                group == null ? List.of() : continued(group, id, about, at));
+                group == null ? List.of() : progress(group, id, about, at));
     }
 
     private Note waiting(PartitionView partition, Lag lag, SignMeaning meaning, String at) {
         String count = grouped(lag.lag());
         if (lag.lag() == 0) {
-            return notes.note("lag" + at, Look.QUIET, SignMeaning.of(Sign.NOTE, Ink.MUTED), count);
+            return note("lag" + at, Look.QUIET, SignMeaning.of(Sign.NOTE, Ink.MUTED), count);
         }
         // The lag also counts markers and deleted records, which wait for nobody.
         ReplicaView log = partition.log(partition.leader());
@@ -423,7 +442,7 @@ record GridReaders(
                         && log.transactions().isEmpty()
                         && Math.max(log.logStartOffset(), log.compactedTo()) <= lag.committed();
         String text = say(areRecords ? "%s waiting" : "lag %s", count);
-        return notes.note(
+        return note(
                         "lag" + at,
                         Look.STRONG,
                         meaning.at(lag.committed(), lag.highWatermark()),
@@ -436,18 +455,45 @@ record GridReaders(
         Subject partition = new Subject.OfPartition(id.topic(), id.partition());
         SignMeaning meaning =
                 SignMeaning.of(Sign.NOBODY_READS, Ink.WARNING_TEXT, readers, partition);
-        return notes.note(
-                "nobody-reads" + at, Look.STRONG, meaning, say("nobody reads"), say("nobody"));
+        return note("nobody-reads" + at, Look.STRONG, meaning, say("nobody reads"), say("nobody"));
     }
 
-    private List<Note> continued(
+    /// What the texts ask about how far a group has come.
+    private List<Note> progress(
             GroupView group, TopicPartition id, List<Subject> about, String at) {
-        SignMeaning meaning =
-                new SignMeaning(Sign.CONTINUED, about, null, ClientColours.ink(group));
-        if (!options().refersTo(meaning)) {
+        if (!content.names(Sign.CONTINUED, Sign.POSITION, Sign.READ)) {
             return List.of();
         }
-        Readings readings = new ReaderMarks(content, contents).readings(group, id, List.of());
+        Readings readings =
+                new Readings(new GroupReaders(content, contents).of(group, id), List.of());
+        Ink ink = ClientColours.ink(group);
+        List<Note> all =
+                new ArrayList<>(
+                        continued(readings, new SignMeaning(Sign.CONTINUED, about, null, ink), at));
+        long next = readings.next();
+        if (next >= 0) {
+            all.add(
+                    note(
+                            "reads" + at,
+                            Look.STRONG,
+                            new SignMeaning(Sign.POSITION, about, null, ink).at(next, next + 1),
+                            say("next: %s", grouped(next))));
+        }
+        long read = readings.reader().reads().stream().mapToLong(Read::offset).distinct().count();
+        if (read > 0) {
+            all.add(
+                    note(
+                            "read" + at,
+                            Look.STRONG,
+                            new SignMeaning(Sign.READ, about, null, ink)
+                                    .at(0, readings.reader().passed()),
+                            "✓ " + say("has read %s", grouped(read)),
+                            "✓"));
+        }
+        return all.stream().filter(Note::isNamed).toList();
+    }
+
+    private List<Note> continued(Readings readings, SignMeaning meaning, String at) {
         Readings.Break last = readings.lastBreak();
         if (last == null) {
             return List.of();
@@ -456,7 +502,7 @@ record GridReaders(
         String number = grouped(offset);
         String text = say(last.goesBack() ? "went back to %s" : "continued at %s", number);
         return List.of(
-                notes.note(
+                note(
                         "continued" + at,
                         Look.PILL,
                         meaning.at(offset, offset + 1),

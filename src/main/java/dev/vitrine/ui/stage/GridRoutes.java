@@ -1,8 +1,6 @@
 package dev.vitrine.ui.stage;
 
 import dev.vitrine.event.TopicPartition;
-import dev.vitrine.projection.snapshot.RequestApi;
-import dev.vitrine.projection.snapshot.Snapshot.Message;
 import dev.vitrine.ui.draw.Route;
 import dev.vitrine.ui.grid.GridWires;
 
@@ -19,23 +17,5 @@ record GridRoutes(GridWires wires, boolean hasNamedCells) implements Routes {
     @Override
     public @Nullable Route ofCopies(int leader, int follower, TopicPartition id) {
         return wires.copied(leader, follower, id);
-    }
-
-    @Override
-    public @Nullable Route ofRequest(Message message) {
-        boolean writes = isFromLeft(message);
-        // An answer to a Fetch for several partitions does not say which of them had records.
-        boolean isKnown =
-                writes
-                        ? !message.about().isEmpty()
-                        : RequestApi.of(message.api()).fetches() && message.about().size() == 1;
-        return isKnown
-                ? ofRecords(message.from(), message.to(), writes, message.about().getFirst())
-                : null;
-    }
-
-    @Override
-    public boolean isFromLeft(Message message) {
-        return RequestApi.of(message.api()) == RequestApi.PRODUCE;
     }
 }

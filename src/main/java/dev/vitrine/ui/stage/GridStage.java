@@ -27,7 +27,7 @@ import dev.vitrine.ui.grid.GridWires;
 import dev.vitrine.ui.grid.Readers;
 import dev.vitrine.ui.grid.ZoomLevel;
 import dev.vitrine.ui.sign.Dropped;
-import dev.vitrine.ui.sign.Note;
+import dev.vitrine.ui.sign.Place;
 import dev.vitrine.ui.sign.Placer;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Palette;
@@ -47,30 +47,52 @@ import java.util.stream.Stream;
 /// a line below it for the legend or for buttons.
 final class GridStage implements Arrangement {
 
-    /// The signs that the grid draws. A chapter that refers to another one gets the cards.
-    private static final Set<Sign> SIGNS =
+    /// The signs that only the cards have. A chapter that refers to one of them gets the cards.
+    private static final Set<Sign> ONLY_ON_CARDS =
             EnumSet.of(
-                    Sign.RECORDS,
-                    Sign.PIN,
-                    Sign.OFFSETS,
-                    Sign.LEADER,
-                    Sign.FOLLOWER,
-                    Sign.TOOK_OVER,
-                    Sign.ISR,
-                    Sign.BEHIND,
-                    Sign.NO_LEADER,
-                    Sign.BARRIER,
-                    Sign.COMMITTED,
-                    Sign.LAG,
-                    Sign.CONTINUED,
-                    Sign.TWICE,
-                    Sign.STATE,
-                    Sign.NOBODY_READS,
-                    Sign.GENERATION,
-                    Sign.RACK,
-                    Sign.MAJORITY,
-                    Sign.ACTIVE_CONTROLLER,
-                    Sign.STANDBY);
+                    Sign.TIMES,
+                    Sign.EPOCH_RECORDS,
+                    Sign.CHANGED_LOG,
+                    Sign.LAST_STABLE_OFFSET,
+                    Sign.RESET,
+                    Sign.RESET_REFUSED,
+                    Sign.COMMIT_RULE,
+                    Sign.UNREAD,
+                    Sign.START,
+                    Sign.ON_FAILURE,
+                    Sign.LOCKED,
+                    Sign.HOLDS,
+                    Sign.ACCEPTED,
+                    Sign.AVAILABLE,
+                    Sign.ARCHIVED,
+                    Sign.DELIVERIES,
+                    Sign.USER,
+                    Sign.ACL,
+                    Sign.ISOLATION,
+                    Sign.OUT_OF_DATE,
+                    Sign.SIZE_LIMIT,
+                    Sign.ORDER,
+                    Sign.TABLE,
+                    Sign.SEGMENT,
+                    Sign.ACTIVE_SEGMENT,
+                    Sign.PROTOCOL,
+                    Sign.SAME_PLACE,
+                    Sign.NAME_TAG,
+                    Sign.INTERNAL_TOPIC,
+                    Sign.READS_FROM,
+                    Sign.BATCH_BYTES,
+                    Sign.LINGERING,
+                    Sign.BATCH_COSTS,
+                    Sign.BATCH_SETTINGS,
+                    Sign.QUOTA,
+                    Sign.INJECTED,
+                    Sign.READERS,
+                    Sign.STOPPED,
+                    Sign.GAVE_UP,
+                    Sign.NEW_MEMBER,
+                    Sign.REPARTITION_TOPIC,
+                    Sign.STATE_STORE,
+                    Sign.CHANGELOG);
 
     private static final double TOP = 12;
     private static final double LAST_LINE = 32;
@@ -103,30 +125,46 @@ final class GridStage implements Arrangement {
     private final StageScene scene;
     private final GridFrame frame;
     private final Box producers;
+
+    /// Their place on a narrow stage.
+    private final Box producersAbove;
+
     private final ControllerStrip strip;
     private final List<CardHeader.Name> names = new ArrayList<>();
     private final List<ReplicaShape> replicaShapes = new ArrayList<>();
     private GridWires wires;
 
-    GridStage(StageScene scene, double width, double height, View view, TextMeasure measure) {
+    /// @param band the height of the producers above the grid, on a narrow stage
+    GridStage(
+            StageScene scene,
+            double width,
+            double height,
+            View view,
+            double band,
+            TextMeasure measure) {
         this.scene = scene;
         this.content = scene.content();
         double margin = Math.round(Math.clamp(width * 0.012, 10, 24));
         strip = new ControllerStrip(margin, width - margin, content.controllers().size());
-        double top = TOP + strip.height();
+        double top = TOP + strip.height() + (band > 0 ? band + WIRE_GAP : 0);
         double body = Math.max(HEIGHT_MIN, Math.floor(height) - top - LAST_LINE);
-        boolean hasProducers =
-                !content.options().isLesson()
-                        || !StageClient.left(content).isEmpty()
-                        || content.startsProducer();
-        // On a narrow stage the producers give way to the brokers.
-        hasProducers &= width >= WITHOUT_BROKERS + content.brokers().size() * BROKER_MIN;
+        boolean hasProducers = !content.options().isLesson() || content.hasProducers();
+        // Where the width is short, the producers give way to the brokers.
+        hasProducers &=
+                !content.isNarrow()
+                        && width >= WITHOUT_BROKERS + content.brokers().size() * BROKER_MIN;
         double left =
                 hasProducers
                         ? Math.round(
                                 Math.clamp(width * PRODUCERS_SHARE, PRODUCERS_MIN, PRODUCERS_MAX))
                         : 0;
         producers = new Box(margin, top, left, body);
+        producersAbove =
+                new Box(
+                        StageGeometry.PADDING,
+                        TOP + strip.height(),
+                        Math.floor(width - 2 * StageGeometry.PADDING),
+                        band);
         double x = producers.right() + (hasProducers ? WIRE_GAP : 0);
         Box area = new Box(x, top, Math.floor(width - margin - x), body);
         frame = GridFrame.of(scene, area, view.level, view.first, view.wanted, measure);
@@ -135,7 +173,7 @@ final class GridStage implements Arrangement {
 
     /// Whether the grid has everything that a reference may mean.
     static boolean shows(Reference reference) {
-        return reference.sign() == null || SIGNS.contains(reference.sign());
+        return reference.sign() == null || !ONLY_ON_CARDS.contains(reference.sign());
     }
 
     /// The rows in which a thing is.
@@ -165,26 +203,24 @@ final class GridStage implements Arrangement {
     }
 
     StageDrawing draw(DrawingInput input, ReceivedRecords received, TextMeasure measure) {
-        DrawingBuilder below = new DrawingBuilder(measure);
-        DrawingBuilder above = new DrawingBuilder(measure, input.snapshot());
-        Placer placer = new Placer(above);
+        Layers layers = Layers.of(measure, input.snapshot());
+        DrawingBuilder below = layers.below();
+        DrawingBuilder above = layers.above();
+        Placer placer = layers.placer();
         Highlight highlight = scene.highlight();
         new Grid(scene, frame, below, above, input.palette(), placer).draw();
-        content.brokers().forEach(node -> broker(above, input.palette(), node));
+        content.brokers().forEach(node -> broker(above, placer, input.palette(), node));
         new MajorityFrame(above, content, highlight).draw(strip);
+        ClientColumns clients =
+                new ClientColumns(
+                        above, content, highlight, input.pointedOut(), received, scene.contents());
         ClientPlaces places =
-                producers.width() == 0
-                        ? new ClientPlaces()
-                        : new ClientColumns(
-                                        above,
-                                        content,
-                                        highlight,
-                                        input.pointedOut(),
-                                        received,
-                                        scene.contents())
-                                .drawProducers(besideRows());
-        wires = new GridWires(scene, frame, writers(places, placer));
-        wires.draw(below, placer);
+                hasProducers()
+                        ? clients.drawProducers(content.isNarrow() ? producersAbove : besideRows())
+                        : new ClientPlaces();
+        clients.addNotes(placer, scene.rules()::ofClient);
+        wires = new GridWires(scene, frame, writers(places));
+        wires.draw(below);
         if (scene.readers().isEmpty() && content.options().showsInternals()) {
             ColumnItem.Empty empty = ColumnItem.Empty.of(content, false);
             Box column = frame.readers();
@@ -192,7 +228,7 @@ final class GridStage implements Arrangement {
             empty.draw(above, box, highlight, places);
         }
         lastLine(above, input.palette());
-        placer.draw();
+
         for (Reference each : content.options().references()) {
             if (!shows(each)) {
                 SignMeaning meaning = new SignMeaning(each.sign(), each.subjects(), null, Ink.TEXT);
@@ -200,17 +236,19 @@ final class GridStage implements Arrangement {
             }
         }
         double height = producers.bottom() + LAST_LINE;
-        return new StageDrawing(
-                below.drawing(input.width(), height),
-                above.drawing(input.width(), height),
-                this,
-                highlight,
-                scene.contents());
+        return layers.finish(this, input.width(), height, highlight, scene.contents());
+    }
+
+    private boolean hasProducers() {
+        return producers.width() > 0 || producersAbove.height() > 0;
     }
 
     /// The producers stand beside the rows, unless they need more height.
     private Box besideRows() {
-        double rows = frame.rows().isEmpty() ? producers.bottom() : frame.rows().getLast().bottom();
+        double rows =
+                frame.rows().isEmpty() || content.options().isLesson()
+                        ? producers.bottom()
+                        : frame.rows().getLast().bottom();
         double height =
                 Math.max(rows - producers.y(), (content.left().size() + 1) * PRODUCER_HEIGHT);
         return new Box(
@@ -220,7 +258,7 @@ final class GridStage implements Arrangement {
                 Math.min(height, producers.height()));
     }
 
-    private void broker(DrawingBuilder drawing, Palette palette, NodeView node) {
+    private void broker(DrawingBuilder drawing, Placer placer, Palette palette, NodeView node) {
         Box column = frame.column(node.id());
         Tint on = Grid.ground(node);
         double second = frame.hasTwoLines() ? column.y() + SECOND_Y : Double.NaN;
@@ -229,6 +267,32 @@ final class GridStage implements Arrangement {
                         drawing, content, node, column, on, column.y() + NAME_Y, second);
         names.add(header.name());
         header.draw();
+        double height = DrawingBuilder.PILL_HEIGHT;
+        double lowest =
+                frame.rows().isEmpty()
+                        ? column.y() + SECOND_Y + height
+                        : frame.rows().getLast().bottom() + 1;
+        // What has no room in the heading stands below the last row.
+        List<Place> places =
+                Stream.of(
+                                column.y() + NAME_Y - height / 2,
+                                second - height / 2,
+                                Math.min(lowest, column.bottom() - height))
+                        .filter(y -> !y.isNaN())
+                        .map(y ->
+                                Place.leftIn(
+                                        new Box(
+                                                column.x() + BUTTON_GAP / 2,
+                                                y,
+                                                column.width() - BUTTON_GAP,
+                                                height),
+                                        on))
+                        .toList();
+        scene.rules().ofBroker(node).forEach(note -> placer.add(note, places));
+        new Countdowns(content)
+                .of(node)
+                .filter(its -> its.isNamed() || !content.isFocused())
+                .ifPresent(its -> its.add(drawing, placer, places));
         for (GridRow row : frame.rows()) {
             PartitionView partition = row.partition();
             if (!row.isFolded() && GridScene.holds(node.id(), partition)) {
@@ -239,23 +303,18 @@ final class GridStage implements Arrangement {
         }
     }
 
-    /// The producers with a card. What stops one of them stands on the lower edge of its card.
-    private List<GridWires.Writer> writers(ClientPlaces places, Placer placer) {
+    /// The running producers with a card.
+    private List<GridWires.Writer> writers(ClientPlaces places) {
         List<GridWires.Writer> writers = new ArrayList<>();
         for (ClientView client : content.left()) {
             Box card = places.left(client.name());
-            if (card == null) {
-                continue;
-            }
-            double height = DrawingBuilder.PILL_HEIGHT;
-            Box edge = new Box(card.x(), card.bottom() - height / 3, card.width(), height);
-            for (Note note : scene.notes().obstacles(client)) {
-                placer.add(note, List.of(Placer.Place.rightIn(edge, Tint.of(Ink.STAGE))));
-            }
-            if (client.isHere()) {
-                boolean isRefused =
-                        content.snapshot().rights().denials().containsKey(client.name());
-                writers.add(new GridWires.Writer(client.name(), card, client.writes(), isRefused));
+            if (card != null && client.isHere()) {
+                writers.add(
+                        new GridWires.Writer(
+                                client.name(),
+                                card,
+                                client.writes(),
+                                content.snapshot().rights().denials().containsKey(client.name())));
             }
         }
         return writers;
@@ -282,7 +341,7 @@ final class GridStage implements Arrangement {
             new Legend(drawing, palette, legend).ofReplicas();
         }
         List<StageButton.Hidden> hidden = new ArrayList<>();
-        if (producers.width() == 0) {
+        if (!hasProducers()) {
             StageClient.left(content)
                     .forEach(each ->
                             hidden.add(
@@ -371,17 +430,11 @@ final class GridStage implements Arrangement {
     }
 
     @Override
-    public void drawStanding(
-            DrawingBuilder drawing, DrawingInput input, List<RecordFlow.Way> ways) {
+    public void drawHeld(DrawingBuilder drawing, DrawingInput input) {
         if (content.options().showsInternals()) {
             List<Box> cards = new ArrayList<>(cards());
             IntStream.range(0, strip.count()).mapToObj(strip::card).forEach(cards::add);
             HeldFrames.countAt(drawing, input.snapshot().traffic(), content.nodes(), cards);
         }
-    }
-
-    @Override
-    public Dimming dimming(List<DrawnElement> pointedOut, List<DrawnElement> elements) {
-        return Dimming.of(pointedOut, elements, content, List.of(), 0);
     }
 }

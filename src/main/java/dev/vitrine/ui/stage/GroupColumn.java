@@ -178,7 +178,7 @@ record GroupColumn(
         Shape.Dash dash = client.member() == null ? Shape.Dash.DASHED : Shape.Dash.SOLID;
         drawing.add(new Shape.Plate(box, ClientCard.RADIUS, null, Tint.of(Ink.FAINT), 1, dash));
         Subject subject = new Subject.OfClient(client.name());
-        String shown = TurnControl.nameOf(client.name());
+        String shown = client.name();
         drawing.sign(
                 "client-" + client.name(),
                 shown,
@@ -248,7 +248,7 @@ record GroupColumn(
         if (staying.isEmpty()) {
             return List.of(planner);
         }
-        String who = change.nameOf(staying.getFirst());
+        String who = change.clientOf(staying.getFirst());
         if (change.group().protocol() != GroupProtocol.CLASSIC) {
             return List.of(
                     say("the broker plans: %s did not have to join again", who),
@@ -283,7 +283,7 @@ record GroupColumn(
             List<TopicPartition> has = handover.of(member, handover.phases() - 1);
             long back = given.stream().filter(has::contains).count();
             if (!given.isEmpty()) {
-                String who = change.nameOf(member);
+                String who = change.clientOf(member);
                 String words =
                         back > 0
                                 ? say("%s gave up %s, and got %s back", who, given.size(), back)
@@ -309,7 +309,7 @@ record GroupColumn(
                 .filter(member -> !member.equals(busy))
                 .findFirst()
                 .ifPresent(member -> {
-                    String who = change.nameOf(member);
+                    String who = change.clientOf(member);
                     boolean reads = !handover.of(member, WAIT).isEmpty();
                     String words =
                             reads ? say("%s read on", who) : say("%s had to stop and wait", who);
@@ -325,8 +325,7 @@ record GroupColumn(
     private void newcomer(Box line, LastChange change, Handover handover) {
         MemberPast member = change.member();
         boolean isWanted =
-                content.options().references().isEmpty()
-                        || content.options().refersTo(Sign.NEW_MEMBER, subject());
+                !content.isFocused() || content.options().refersTo(Sign.NEW_MEMBER, subject());
         if (member != null && change.joined() && isWanted) {
             boolean reads = !handover.of(member.memberId(), WAIT).isEmpty();
             String words =

@@ -10,19 +10,24 @@ import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 
 /// The frame around the consumers of a group.
 ///
 /// @param lines below the group's name
 /// @param cards of its clients; none where its members are only counted
+/// @param perLine how many cards stand side by side
 /// @param former the cards of those that are no members any more; they are below the frame
 record GroupFrame(
         GroupHead head,
         List<CardPart> lines,
         List<StageClient> clients,
         List<ClientCard> cards,
-        List<ClientCard> former)
+        List<ClientCard> former,
+        int perLine)
         implements ColumnItem {
     /// Around the cards.
     static final double PADDING = 8;
@@ -50,19 +55,36 @@ record GroupFrame(
     }
 
     @Override
-    public double basicHeight() {
-        return height(ClientCard::basicHeight);
+    public double
+            basicHeight() { // In a lesson the lines of the head come and go with the steps, and
+        // members leave.
+        return head.options().isLesson()
+                ? HEAD
+                        + Stream.concat(cards.stream(), former.stream())
+                                .mapToDouble(ClientCard::basicHeight)
+                                .sum()
+                : height(ClientCard::basicHeight);
     }
 
     private double height(ToDoubleFunction<ClientCard> ofCard) {
-        return frameHeight(ofCard)
-                + former.stream().mapToDouble(ofCard).sum()
-                + FORMER_GAP * former.size();
+        return frameHeight(ofCard) + height(former, ofCard, FORMER_GAP);
     }
 
     private double frameHeight(ToDoubleFunction<ClientCard> ofCard) {
-        double all = cards.stream().mapToDouble(ofCard).sum() + gap() * (cards.size() - 1);
+        double all = height(cards, ofCard, gap()) - gap();
         return headHeight() + (cards.isEmpty() ? 0 : all + PADDING);
+    }
+
+    /// With a gap after each line.
+    private double height(List<ClientCard> some, ToDoubleFunction<ClientCard> ofCard, double gap) {
+        return some.stream()
+                .gather(Gatherers.windowFixed(perLine))
+                .mapToDouble(line -> line.stream().mapToDouble(ofCard).max().orElse(0) + gap)
+                .sum();
+    }
+
+    static double cardWidth(double width, int perLine) {
+        return Math.floor((width - 2 * PADDING + CARD_GAP) / perLine - CARD_GAP);
     }
 
     private double headHeight() {
@@ -102,17 +124,28 @@ record GroupFrame(
                             lastLine,
                             subject));
         }
-        double y = box.y() + headHeight();
-        for (ClientCard card : cards) {
-            Box place = new Box(box.x() + PADDING, y, box.width() - 2 * PADDING, card.height());
-            card.draw(drawing, place, highlight, places);
-            y += card.height() + gap();
-        }
-        y = box.bottom() + FORMER_GAP;
-        for (ClientCard card : former) {
-            Box place = new Box(box.x() + PADDING, y, box.width() - 2 * PADDING, card.height());
-            card.draw(drawing, place, highlight, places);
-            y = place.bottom() + FORMER_GAP;
+        BiConsumer<ClientCard, Box> draw =
+                (card, place) -> card.draw(drawing, place, highlight, places);
+        place(cards, box, box.y() + headHeight(), gap(), draw);
+        place(former, box, box.bottom() + FORMER_GAP, FORMER_GAP, draw);
+    }
+
+    private void place(
+            List<ClientCard> some,
+            Box frame,
+            double top,
+            double gap,
+            BiConsumer<ClientCard, Box> draw) {
+        double width = cardWidth(frame.width(), perLine);
+        for (int i = 0; i < some.size(); i++) {
+            double y = top + height(some.subList(0, i - i % perLine), ClientCard::height, gap);
+            draw.accept(
+                    some.get(i),
+                    new Box(
+                            frame.x() + PADDING + (i % perLine) * (width + CARD_GAP),
+                            y,
+                            width,
+                            some.get(i).height()));
         }
     }
 

@@ -73,7 +73,7 @@ record GroupHead(String name, @Nullable GroupView group, Ink ink, StageContent c
     /// state. Where members are counted, the last line does that.
     List<CardPart> lines(DrawingBuilder drawing, ClientDetail detail, double width) {
         if (group == null || !options().showsInternals()) {
-            boolean hasLine = options().explains(Term.GENERATION) || options().explains(Term.LAG);
+            boolean hasLine = hasGeneration() || hasLag();
             List<CardPart> lines = new ArrayList<>();
             if (group != null && isWanted(Sign.GENERATION) && options().explains(Term.GENERATION)) {
                 lines.add(pill(Sign.GENERATION, say("generation %s", grouped(group.generation()))));
@@ -98,6 +98,14 @@ record GroupHead(String name, @Nullable GroupView group, Ink ink, StageContent c
             lines.add(CardPart.Line.of(count, TextStyle.BODY, Ink.TEXT));
         }
         return lines;
+    }
+
+    private boolean hasGeneration() {
+        return options().explains(Term.GENERATION) && content.chapterWants(Sign.GENERATION);
+    }
+
+    private boolean hasLag() {
+        return options().explains(Term.LAG) && content.chapterWants(Sign.LAG);
     }
 
     private boolean isWanted(Sign sign) {
@@ -165,10 +173,10 @@ record GroupHead(String name, @Nullable GroupView group, Ink ink, StageContent c
     /// Its generation and its lag, as far as they are explained.
     private String explained() {
         List<String> words = new ArrayList<>();
-        if (group != null && !group.isShared() && options().explains(Term.GENERATION)) {
+        if (group != null && !group.isShared() && hasGeneration()) {
             words.add(say("generation %s", grouped(group.generation())));
         }
-        if (group != null && options().explains(Term.LAG) && group.isLagKnown()) {
+        if (group != null && hasLag() && group.isLagKnown()) {
             words.add(say("lag %s", LagText.total(group.lags())));
         }
         return String.join(" · ", words);

@@ -118,7 +118,7 @@ record HandoverLanes(
             return handover.isWait(phase) ? List.of(say("a long wait"), say("later")) : List.of();
         }
         return handover.isWait(phase)
-                ? List.of(say("%s is busy", change.nameOf(busy)), say("busy"))
+                ? List.of(say("%s is busy", change.clientOf(busy)), say("busy"))
                 : List.of(say("done"));
     }
 
@@ -168,7 +168,7 @@ record HandoverLanes(
         boolean isNew = handover.showsChange() && change.isNew(memberId);
         Tint fill = isNew ? Tint.of(colour.text()) : Tint.mix(colour.fill(), PALE, Ink.CARD);
         drawing.add(new Shape.Plate(box, RADIUS, fill, null, 0, Shape.Dash.SOLID));
-        String who = change.nameOf(memberId);
+        String who = change.clientOf(memberId);
         List<String> words = new ArrayList<>(work(id, memberId, from, to));
         words.add(drawing.fit(who, box.width() - AIR, TextStyle.NAME));
         write(box, words, TextStyle.NAME, palette.letterOn(fill), fill);
@@ -200,7 +200,7 @@ record HandoverLanes(
         long offset = Math.min(next, log.highWatermark() - 1);
         contents.want(partition, log, content.isUp(log.node()), offset, offset + 1);
         RecordRow row = contents.row(log, offset);
-        String who = change.nameOf(memberId);
+        String who = change.clientOf(memberId);
         if (handover.showsChange() && !handover.isWait(to - 1)) {
             // The bar goes on after the work is done.
             return List.of(say("%s (busy for a while)", who));

@@ -14,6 +14,7 @@ import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.DrawingInput;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.draw.TakenPlaces;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.model.FrameText;
 import dev.vitrine.ui.stage.LinkPath.Point;
@@ -218,7 +219,7 @@ record HeldFrames(
         private final boolean isLesson;
 
         /// The boxes that are taken: nothing is drawn over them.
-        private final List<Box> taken = new ArrayList<>();
+        private final TakenPlaces taken = new TakenPlaces();
 
         /// Frames without a place on a wire, by the broker at which they wait.
         private final Map<Integer, List<Held>> without = new TreeMap<>();
@@ -281,7 +282,7 @@ record HeldFrames(
             drawing.add(new Shape.Ring(x, y, RADIUS, PEN, ink, ON));
             drawing.add(new Shape.Line(x - 3, y - 3, x + 3, y + 3, PEN, ink));
             drawing.add(new Shape.Line(x - 3, y + 3, x + 3, y - 3, PEN, ink));
-            taken.add(box);
+            taken.reserve(box);
             write("dropped", at, TextStyle.SMALL_STRONG, Ink.DANGER_TEXT);
             drawing.add(
                     new DrawnElement(
@@ -359,7 +360,7 @@ record HeldFrames(
         }
 
         private boolean isFree(Box box) {
-            return taken.stream().noneMatch(box::overlaps);
+            return taken.isFree(box);
         }
 
         private static Box around(Point at, double reach) {
@@ -398,7 +399,7 @@ record HeldFrames(
             }
             point(at, ahead, ink);
             Box box = around(at, RADIUS + 2);
-            taken.add(box);
+            taken.reserve(box);
             drawing.add(
                     new DrawnElement(
                             "frame-" + frame.frame(),
@@ -449,7 +450,7 @@ record HeldFrames(
                 Box box = new Box(at.x() - width / 2, y - height / 2, width, height);
                 if (isInGap(box) && isFree(box)) {
                     drawing.label(box.x(), y, words, style, ink, ON);
-                    taken.add(box);
+                    taken.reserve(box);
                     return;
                 }
             }
@@ -498,7 +499,7 @@ record HeldFrames(
 
         private void count(Box box, String id, String words, List<Held> frames) {
             badge(drawing, box, id, words, frames);
-            taken.add(box);
+            taken.reserve(box);
         }
 
         /// Frames without a wire, counted at a card.

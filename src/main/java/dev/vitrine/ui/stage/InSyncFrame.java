@@ -9,6 +9,8 @@ import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.sign.Place;
+import dev.vitrine.ui.sign.Placer;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 
@@ -37,8 +39,11 @@ final class InSyncFrame {
     private final Replication replication;
     private final StageGeometry geometry;
     private final BrokerCards brokers;
+    private final Placer placer;
 
-    private InSyncFrame(Replication replication, StageGeometry geometry, BrokerCards brokers) {
+    private InSyncFrame(
+            Replication replication, StageGeometry geometry, BrokerCards brokers, Placer placer) {
+        this.placer = placer;
         this.replication = replication;
         this.geometry = geometry;
         this.brokers = brokers;
@@ -51,10 +56,12 @@ final class InSyncFrame {
             DrawingBuilder above,
             StageContent content,
             StageGeometry geometry,
-            BrokerCards brokers) {
+            BrokerCards brokers,
+            Placer placer) {
         if (content.options().explains(Term.ISR)) {
             Replication.ofOnly(content)
-                    .ifPresent(only -> new InSyncFrame(only, geometry, brokers).draw(below, above));
+                    .ifPresent(only ->
+                            new InSyncFrame(only, geometry, brokers, placer).draw(below, above));
         }
     }
 
@@ -106,7 +113,22 @@ final class InSyncFrame {
         }
         double x = frame.x() + Math.max(frame.width() * WORDS_AT, drawing.pillWidth(text) / 2);
         double y = Math.max(frame.y(), DrawingBuilder.PILL_HEIGHT / 2);
-        return drawing.pill(x, y, text, replication.inSyncTextInk(), true);
+        Box line =
+                new Box(
+                        frame.x(),
+                        y - DrawingBuilder.PILL_HEIGHT / 2,
+                        frame.width(),
+                        DrawingBuilder.PILL_HEIGHT);
+        Box box =
+                placer.find(
+                                new Place(line, x, 0.5, false, Tint.of(Ink.STAGE)),
+                                drawing.pillWidth(text),
+                                line.height())
+                        .orElse(null);
+        return box == null
+                ? frame
+                : drawing.pill(
+                        box.centreX(), box.centreY(), text, replication.inSyncTextInk(), true);
     }
 
     private void sign(DrawingBuilder drawing, List<Integer> group, Box box) {
@@ -165,6 +187,7 @@ final class InSyncFrame {
         StageContent content = replication.content();
         return content.showsSigns()
                 && content.options().explains(Term.ISR)
+                && content.chapterWants(Sign.ISR)
                 && content.partitions().size() > 1
                 && replication.partition().replicas().size() > 1
                 && replication.partition().isr().contains(node);

@@ -140,7 +140,7 @@ record LastChange(
 
     /// The member that joined or left.
     String who() {
-        return member == null ? "" : nameOf(member.memberId());
+        return member == null ? "" : clientOf(member.memberId());
     }
 
     /// How many rebalances there have been since the change.
@@ -160,11 +160,5 @@ record LastChange(
                 .map(MemberPast::name)
                 .findFirst()
                 .orElse("");
-    }
-
-    /// A member's name as on the stage: `ann` is `Ann`.
-    String nameOf(String memberId) {
-        String client = clientOf(memberId);
-        return client.isEmpty() ? "" : TurnControl.nameOf(client);
     }
 }

@@ -1,5 +1,6 @@
 package dev.vitrine.ui.stage;
 
+import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.ui.draw.DrawingInput;
 import dev.vitrine.ui.grid.ZoomLevel;
 
@@ -17,7 +18,7 @@ final class LastDrawing {
     /// and the brokers need the processor.
     private static final long LOADED_READ_MS = 250;
 
-    /// The same in a lesson while only requests change. It draws records instead of them.
+    /// The same in a lesson while no record leaves or arrives, and no node changes.
     private static final long LESSON_READ_MS = 250;
 
     /// The same while the cluster's time stands still. The ledger can change without an event.
@@ -26,6 +27,7 @@ final class LastDrawing {
     private @Nullable DrawingKey seen;
     private @Nullable DrawingKey glance;
     private List<RecordFlow.Way> ways = List.of();
+    private List<NodeView> nodes = List.of();
     private long atMs;
     private long freshMs;
     private long atFrameMs;
@@ -54,6 +56,7 @@ final class LastDrawing {
         seen = key;
         glance = level == ZoomLevel.MATRIX ? DrawingKey.atAGlance(input, key.chosen()) : null;
         ways = drawnWays;
+        nodes = input.snapshot().nodes();
         atMs = input.nowMs();
         freshMs = DrawingKey.freshMs(input);
     }
@@ -80,13 +83,16 @@ final class LastDrawing {
         if (age < READ_MS || (!isLesson && isRecentUnderLoad(input))) {
             return true;
         }
-        if (!isLesson || !hasPartsOf(now) || !waysNow.equals(ways)) {
+        if (!isLesson || !waysNow.equals(ways) || !input.snapshot().nodes().equals(nodes)) {
             return false;
+        }
+        if (!hasPartsOf(now)) {
+            return age < LESSON_READ_MS;
         }
         // The longer nothing has changed, the longer the next layout can wait.
         return standsStill(now, input)
                 ? age < Math.min(STANDING_MS_MAX, atFrameMs - changedAtFrameMs)
-                : age < Math.min(LESSON_READ_MS, DrawingKey.textsFreshMs(input));
+                : age < DrawingKey.textsFreshMs(input);
     }
 
     /// Whether a new layout should wait, also for records that have just been read.

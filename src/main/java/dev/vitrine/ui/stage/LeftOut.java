@@ -60,12 +60,28 @@ record LeftOut(List<String> topics, Set<String> clients) {
                             && !standsForGroup(client, now, snapshot);
             if (isElsewhere
                     || isOver
+                    || isBystander(client, needs.ofChapter(), snapshot)
                     || (!needs.showsClosed() && used.isEmpty() && isGoneUnnamed(client, options))) {
                 clients.add(client.name());
             }
         }
         return new LeftOut(
                 usersTopics(snapshot).filter(topic -> !shown.contains(topic)).toList(), clients);
+    }
+
+    /// Whether the chapter is about other groups of a consumer's topics.
+    private static boolean isBystander(ClientView client, Set<Subject> needed, Snapshot snapshot) {
+        Set<String> groups =
+                snapshot.clients().stream()
+                        .filter(each ->
+                                !each.group().isEmpty()
+                                        && !Collections.disjoint(each.topics(), client.topics()))
+                        .filter(each ->
+                                needed.contains(new Subject.OfClient(each.name()))
+                                        || needed.contains(new Subject.OfGroup(each.group())))
+                        .map(ClientView::group)
+                        .collect(Collectors.toSet());
+        return !client.group().isEmpty() && !groups.isEmpty() && !groups.contains(client.group());
     }
 
     /// For a client without a topic, such as one that closed before its topic was deleted.

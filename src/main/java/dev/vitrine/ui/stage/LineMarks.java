@@ -22,9 +22,8 @@ final class LineMarks {
                 Math.round(x - BAR_WIDTH / 2), Math.round(y - height / 2), BAR_WIDTH, height);
     }
 
-    static void bar(DrawingBuilder drawing, Box box) {
-        Tint red = Tint.of(Ink.DANGER);
-        drawing.add(new Shape.Plate(box, BAR_WIDTH / 2, red, null, 0, Shape.Dash.SOLID));
+    static void bar(DrawingBuilder drawing, Box box, Ink ink) {
+        drawing.add(new Shape.Plate(box, BAR_WIDTH / 2, Tint.of(ink), null, 0, Shape.Dash.SOLID));
     }
 
     /// A horizontal line with an arrowhead at `toX`.

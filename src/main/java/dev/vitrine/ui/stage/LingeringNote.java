@@ -88,7 +88,7 @@ record LingeringNote(NoteOnCard note, Ink ink) {
 
     private String leaves(LingeringBatch batch) {
         return note.content().isStill()
-                ? say("leaves when full, or after %s", length(limitMs(batch)))
+                ? say("leaves when full, or after %s", Durations.of(limitMs(batch)))
                 : say("leaves when full, or in %s", running(leftMs(batch)));
     }
 
@@ -102,11 +102,6 @@ record LingeringNote(NoteOnCard note, Ink ink) {
 
     private static String running(long ms) {
         return ms < SECOND_MS ? say("%s ms", ms) : NumberFormats.duration(ms);
-    }
-
-    /// `200 ms`, `1.5 s`, `8 s`
-    static String length(long ms) {
-        return ms < SECOND_MS ? running(ms) : Countdown.length(ms);
     }
 
     private Places places(LingeringBatch batch) {

@@ -136,6 +136,13 @@ final class LinkLines implements Routes {
         lanes.forEach(this::laneWire);
         List<PartitionUse> uses = PartitionUse.of(content);
         content.pipelines().forEach(this::pipelineWires);
+        for (ClientView client : content.left()) {
+            new Addresses(content, client)
+                    .bootstrap()
+                    .filter(NodeView::isUp)
+                    .map(broker -> toHeader(client.name(), broker.id(), true))
+                    .ifPresent(wire -> drawing.add(wire.in(Tint.of(Ink.ACCENT), USE_WIDTH)));
+        }
         for (PartitionUse use : uses) {
             Box card = brokers.card(use.node());
             NodeView node = content.snapshot().node(use.node());
@@ -145,7 +152,7 @@ final class LinkLines implements Routes {
                     || node == null
                     || box == null
                     || hasLane
-                    || RefusedLines.replaces(content, use.client(), use.id().topic())) {
+                    || Exchange.isDenied(content, use.client(), use.id().topic())) {
                 continue;
             }
             double y = StageGeometry.clamp(meanY(uses, use), box.y() + 12, box.bottom() - 12);
@@ -352,8 +359,7 @@ final class LinkLines implements Routes {
         }
         List<TopicPartition> ids = opened == null ? used : List.of(opened);
         if (content.snapshot().rights().denials().containsKey(client)
-                && ids.stream()
-                        .allMatch(id -> RefusedLines.replaces(content, client, id.topic()))) {
+                && ids.stream().allMatch(id -> Exchange.isDenied(content, client, id.topic()))) {
             return;
         }
         double width = width(link.requestsPerSecond());

@@ -100,7 +100,7 @@ final class LinkPaths {
                 int brokers = geometry.cards().size();
                 return i < brokers
                         ? geometry.cards().get(i)
-                        : ControllerStrip.of(geometry, nodes.size() - brokers).card(i - brokers);
+                        : geometry.strip(nodes.size() - brokers).card(i - brokers);
             }
         }
         return null;

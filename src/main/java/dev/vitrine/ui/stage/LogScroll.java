@@ -22,7 +22,8 @@ record LogScroll(PartitionView partition, int columns) {
     long first(long nowMs) {
         long start = start(partition);
         long reachMax = end(partition) + Math.max(0, columns - RECORDS_MIN);
-        long beyond = Math.min(Truncation.reach(partition, nowMs), reachMax) - start - columns;
+        long beyond =
+                Math.min(Truncation.reach(partition, nowMs, false), reachMax) - start - columns;
         if (beyond <= 0) {
             return start;
         }

@@ -3,77 +3,95 @@ package dev.vitrine.ui.stage;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Sign;
-import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Snapshot.Range;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.NumberFormats;
+import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.log.Detail;
 import dev.vitrine.ui.log.LogDrawing;
 import dev.vitrine.ui.log.OffsetWindow;
+import dev.vitrine.ui.sign.Placer;
 import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.ui.theme.Tint;
 
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
-/// Draws the signs of replication at one replica's log. It comes last in a row, and takes the room
-/// that is still free.
+/// Draws at one replica's log what has shapes of its own: the places of records that it lacks or
+/// that are lost, the epochs, and the names of its lines.
 ///
-/// @param room the row, with the header of its card if that names the row
-record LogSigns(Replication replication, LogDrawing drawn, FreeRoom room) {
+/// @param lines those in which a name may stand
+record LogSigns(Replication replication, LogDrawing drawn, Placer placer, List<Box> lines) {
     static final TextStyle STYLE = TextStyle.STRONG;
+    private static final double RADIUS = 5;
+    private static final double EDGE = 1.5;
+    private static final double WASH = 0.12;
 
-    /// How far the words of a card's only row may reach into its header and its foot.
-    private static final double HEADER = 28;
-
-    private static final double FOOT = 6;
-
-    /// Keeps two labels on one line from reading as one.
-    private static final double AIR = 14;
-
-    static void draw(StageContent content, PartitionView partition, LogDrawing drawn, Box band) {
-        Detail detail = drawn.track().window().detail();
-        if (detail != Detail.NAMED && !content.options().isLesson()) {
-            return;
+    void draw() {
+        StageContent content = replication.content();
+        Range missing = replication.missing(log());
+        if (missing.size() > 0) {
+            drawn.track().signs().add(say("%s behind", NumberFormats.grouped(missing.size())));
         }
-        double above = content.isNamedInHeader() ? HEADER : 0;
-        double below = content.partitions().size() == 1 ? FOOT : 0;
-        Box area = new Box(band.x(), band.y() - above, band.width(), band.height() + above + below);
-        FreeRoom room = new FreeRoom(drawn.track().drawing(), area);
-        LogSigns signs = new LogSigns(new Replication(content, partition), drawn, room);
-        new MissingRecords(signs).draw();
-        if (detail == Detail.NAMED) {
-            if (content.options().coloursEpochs() && partition.replicas().size() > 1) {
-                new EpochBands(signs).draw();
-            }
-            new DroppedRecords(signs).draw();
-            new LostPlaces(signs).draw();
-            new FramedRecords(signs).draw();
+        // Truncated records keep their places.
+        if (window().detail() != Detail.BAR && drawn.row().end() <= missing.from()) {
+            places(missing)
+                    .forEach(cell ->
+                            drawing()
+                                    .add(
+                                            new Shape.Plate(
+                                                    cell.inset(1),
+                                                    Math.min(RADIUS, cell.width() / 4),
+                                                    null,
+                                                    Tint.of(Ink.FAINT),
+                                                    EDGE,
+                                                    Shape.Dash.DOTTED)));
         }
-        new BadRecordFrame(signs).draw();
+        if (window().detail() == Detail.NAMED && isLeader()) {
+            Tint fill = Tint.mix(Ink.DANGER, WASH, drawn.track().on());
+            places(replication.lostEverywhere())
+                    .forEach(cell -> {
+                        drawing()
+                                .add(
+                                        new Shape.Plate(
+                                                cell,
+                                                RADIUS,
+                                                fill,
+                                                Tint.of(Ink.DANGER),
+                                                EDGE,
+                                                Shape.Dash.SOLID));
+                        drawing()
+                                .add(
+                                        new Shape.Icon(
+                                                Shape.Glyph.CROSS, cell, Tint.of(Ink.DANGER_TEXT)));
+                    });
+        }
+        if (!lines.isEmpty()
+                && content.options().coloursEpochs()
+                && replication.partition().replicas().size() > 1) {
+            new EpochBands(this).draw();
+        }
         // In several logs that grow the names would come and go. The legend explains the line.
         if (!content.isExplored() || content.partitions().size() == 1) {
-            new MarkLines(signs).draw();
+            placer.add(content.names(Sign.HIGH_WATERMARK), new MarkLines(this)::draw);
         }
-        signs.inSync();
     }
 
-    /// Says what the frame around the row means.
-    private void inSync() {
-        if (InSyncFrame.isAroundRow(replication, log().node())) {
-            String text = isLeader() ? replication.inSyncText() : say("in sync");
-            Box cells = drawn.track().box();
-            double width = drawing().width(text, STYLE);
-            double top = cells.centreY() - STYLE.height() / 2;
-            Box withAir = new Box(cells.right() - width - AIR, top, width + AIR, STYLE.height());
-            room.above(withAir)
-                    .map(at -> new Box(at.x() + AIR, at.y(), width, at.height()))
-                    .ifPresent(box -> write(box, text, replication.inSyncTextInk()));
-        }
+    private Stream<Box> places(Range columns) {
+        return LongStream.range(
+                        Math.max(columns.from(), window().from()),
+                        Math.min(columns.to(), window().to()))
+                .mapToObj(drawn.track()::cell);
     }
 
     DrawingBuilder drawing() {
-        return room.drawing();
+        return drawn.track().drawing();
     }
 
     ReplicaView log() {
@@ -97,24 +115,6 @@ record LogSigns(Replication replication, LogDrawing drawn, FreeRoom room) {
         return first > last
                 ? Optional.empty()
                 : Optional.of(drawn.track().cell(first).union(drawn.track().cell(last)));
-    }
-
-    /// The right end of the row's last cell.
-    double end() {
-        return window().x(Math.clamp(drawn.row().end(), window().from(), window().to()));
-    }
-
-    /// Writes words beside some cells, if there is room.
-    ///
-    /// @param end the right end of all cells of the row
-    Optional<Box> note(Box cells, double end, String text, Ink ink) {
-        Optional<Box> box = room.beside(cells, end, drawing().width(text, STYLE), STYLE.height());
-        box.ifPresent(at -> write(at, text, ink));
-        return box;
-    }
-
-    void write(Box box, String text, Ink ink) {
-        drawing().label(box.x(), box.centreY(), text, STYLE, ink, drawn.track().on());
     }
 
     SignMeaning meaning(Sign sign, Ink ink) {

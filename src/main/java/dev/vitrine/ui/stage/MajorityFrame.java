@@ -2,11 +2,8 @@ package dev.vitrine.ui.stage;
 
 import static dev.vitrine.text.Texts.say;
 
-import dev.vitrine.lesson.Action;
-import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
-import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.Box;
@@ -29,36 +26,6 @@ record MajorityFrame(DrawingBuilder drawing, StageContent content, Highlight hig
     private static final double PADDING = 14;
     private static final double NAME_Y = 16;
     private static final double SECOND_Y = 37;
-
-    /// The controllers on the stage. A step that refers only to other things has none, unless their
-    /// majority is lost.
-    static List<NodeView> controllers(Snapshot snapshot, StageOptions options) {
-        List<NodeView> all = snapshot.nodes().stream().filter(node -> !node.broker()).toList();
-        boolean isShown =
-                (options.explains(Term.CONTROLLER) || options.explains(Term.QUORUM))
-                        && (areWanted(options)
-                                || Majority.of(snapshot).isLost()
-                                || all.stream().anyMatch(node -> isNeeded(node, options)));
-        return isShown ? all : List.of();
-    }
-
-    /// Whether the step refers to a sign of the controllers, or to nothing at all.
-    static boolean areWanted(StageOptions options) {
-        return options.references().isEmpty()
-                || options.references().stream()
-                        .map(Reference::sign)
-                        .anyMatch(sign -> sign == Sign.MAJORITY || sign == Sign.ACTIVE_CONTROLLER);
-    }
-
-    private static boolean isNeeded(NodeView node, StageOptions options) {
-        for (Action action : options.turn()) {
-            if (TurnButtons.verb(action, node.id()) != null) {
-                return true;
-            }
-        }
-        Subject subject = new Subject.OfNode(node.id());
-        return options.references().stream().anyMatch(each -> each.subjects().contains(subject));
-    }
 
     void draw(ControllerStrip strip) {
         List<NodeView> controllers = content.controllers();

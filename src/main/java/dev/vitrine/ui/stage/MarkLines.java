@@ -7,13 +7,13 @@ import dev.vitrine.lesson.Term;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.NumberFormats;
+import dev.vitrine.ui.draw.TakenPlaces;
 import dev.vitrine.ui.log.Detail;
 import dev.vitrine.ui.log.LogMark;
 import dev.vitrine.ui.theme.Ink;
 
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Makes the lines of the high watermark and the last stable offset signs that a text can refer to,
 /// and names the leader's high watermark. [ReaderMarks] names the last stable offset.
@@ -32,7 +32,14 @@ record MarkLines(LogSigns signs) {
         if (high != null) {
             // In a single log it is the end of the log, which needs no name.
             boolean matters =
-                    signs.replication().partition().replicas().size() > 1 || stable != null;
+                    (signs.replication().partition().replicas().size() > 1 || stable != null)
+                            && (log.highWatermark() < log.logEndOffset()
+                                    || signs.replication()
+                                            .content()
+                                            .chapterWants(
+                                                    Sign.HIGH_WATERMARK,
+                                                    Sign.COMMITTED_RECORDS,
+                                                    Sign.UNCOMMITTED_RECORDS));
             String text = say("high watermark %s", NumberFormats.grouped(log.highWatermark()));
             if (!matters
                     && WaitingBrackets.explainsLag(
@@ -69,26 +76,29 @@ record MarkLines(LogSigns signs) {
         double width = signs.drawing().width(text, LogSigns.STYLE);
         double height = LogSigns.STYLE.height();
         double x = line.centreX();
-        FreeRoom room = signs.room();
-        Box beside = new Box(x + GAP, line.centreY() - height / 2, width, height);
-        if (room.isFree(beside)) {
-            signs.write(beside, text, Ink.TEXT);
-            return beside;
-        }
-        List<Optional<Box>> places = new ArrayList<>();
-        for (double left : List.of(x + GAP, x - GAP - width)) {
-            places.add(room.above(new Box(left, line.y() - height, width, height)));
-        }
-        for (double left : List.of(x + GAP, x - GAP - width)) {
-            places.add(room.below(new Box(left, line.bottom(), width, height)));
-        }
-        for (Box name : places.stream().flatMap(Optional::stream).toList()) {
-            double top = Math.min(name.y(), line.bottom());
-            double bottom = Math.max(name.bottom(), line.y());
-            if (room.hasNoText(new Box(x - AIR, top, 2 * AIR, bottom - top))) {
-                signs.drawing().add(LogMark.HIGH_WATERMARK.line(x, top, bottom));
-                signs.write(name, text, Ink.TEXT);
-                return name;
+        Box cells = signs.drawn().track().box();
+        TakenPlaces taken = signs.placer().taken();
+        for (Box row : Stream.concat(Stream.of(cells), signs.lines().stream()).toList()) {
+            for (double left : List.of(x + GAP, x - GAP - width)) {
+                Box name = new Box(left, row.centreY() - height / 2, width, height);
+                double top = Math.min(name.y(), line.bottom());
+                double bottom = Math.max(name.bottom(), line.y());
+                boolean isReached =
+                        row.equals(cells) || taken.hasNoText(new Box(x - 2, top, 4, bottom - top));
+                if (row.contains(name) && isReached && taken.take(name)) {
+                    if (!row.equals(cells)) {
+                        signs.drawing().add(LogMark.HIGH_WATERMARK.line(x, top, bottom));
+                    }
+                    signs.drawing()
+                            .label(
+                                    left,
+                                    name.centreY(),
+                                    text,
+                                    LogSigns.STYLE,
+                                    Ink.TEXT,
+                                    signs.drawn().track().on());
+                    return name;
+                }
             }
         }
         return line;

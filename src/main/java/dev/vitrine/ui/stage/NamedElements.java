@@ -2,6 +2,7 @@ package dev.vitrine.ui.stage;
 
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.ViewDirective.Target;
 import dev.vitrine.projection.snapshot.Snapshot.Range;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.Box;
@@ -34,22 +35,30 @@ public record NamedElements(Reference reference, List<DrawnElement> elements) {
 
     /// @param all the elements of a drawing
     public static NamedElements of(Reference reference, List<DrawnElement> all) {
-        boolean isKnown = reference.subjects().size() == reference.things().size();
+        List<Subject> things = reference.subjects();
+        boolean isKnown = things.size() == reference.things().size();
         return new NamedElements(
                 reference,
-                all.stream().filter(each -> isKnown && isNamed(each, reference)).toList());
+                all.stream().filter(each -> isKnown && isNamed(each, reference, things)).toList());
     }
 
-    private static boolean isNamed(DrawnElement element, Reference reference) {
+    /// The elements that stand for a thing itself, and for no sign of it.
+    static List<DrawnElement> ofThing(Subject thing, List<DrawnElement> all) {
+        List<Target> things = List.of(new Target.OfThing(thing));
+        return of(new Reference("", "", "", false, "", null, things, null), all).elements();
+    }
+
+    private static boolean isNamed(
+            DrawnElement element, Reference reference, List<Subject> things) {
         SignMeaning meaning = meaning(element);
         if (meaning == null
                 || meaning.sign() != reference.sign()
-                || !reference.subjects().stream().allMatch(meaning::isAbout)) {
+                || !things.stream().allMatch(meaning::isAbout)) {
             return false;
         }
         if (reference.sign() == null && element.role() == DrawnElement.Role.REPLICA) {
             // A broker alone means its card, not the logs on it.
-            return !(reference.subjects().getFirst() instanceof Subject.OfNode);
+            return !(things.getFirst() instanceof Subject.OfNode);
         }
         Range wanted = reference.offsets();
         Range at = meaning.offsets();

@@ -29,12 +29,17 @@ record NodePills(StageContent content, NodeView node) {
             SignMeaning active = SignMeaning.of(Sign.ACTIVE_CONTROLLER, Ink.ACCENT, subject);
             return List.of(CardBadge.pill(id, say("active"), true, active));
         }
+        if (!content.wants(Sign.STANDBY, Sign.ACTIVE_CONTROLLER)) {
+            return List.of();
+        }
         SignMeaning standby = SignMeaning.of(Sign.STANDBY, Ink.MUTED, subject);
         return List.of(CardBadge.pill(id, say("standby"), false, standby));
     }
 
     List<CardBadge> rack() {
-        if (node.rack().isEmpty() || !content.options().explains(Term.RACK)) {
+        if (node.rack().isEmpty()
+                || !content.options().explains(Term.RACK)
+                || !content.chapterWants(Sign.RACK, Sign.READS_FROM, Sign.REPLICA_LIST)) {
             return List.of();
         }
         String id = "rack-" + node.id();

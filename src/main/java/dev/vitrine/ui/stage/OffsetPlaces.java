@@ -7,6 +7,7 @@ import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.draw.TakenPlaces;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.log.LogDrawing;
 import dev.vitrine.ui.log.LogTrack;
@@ -25,7 +26,7 @@ final class OffsetPlaces {
 
     private OffsetPlaces() {}
 
-    static void draw(StageAnswers answers, LogDrawing drawn) {
+    static void draw(StageAnswers answers, LogDrawing drawn, TakenPlaces room) {
         ReplicaView log = drawn.row().log();
         LogTrack track = drawn.track();
         DrawingBuilder drawing = track.drawing();
@@ -37,7 +38,7 @@ final class OffsetPlaces {
             String number = NumberFormats.grouped(spot.offset());
             double y = cell.bottom() + RecordMeasures.READ + RecordMeasures.OFFSETS / 2;
             Box below = Box.around(cell.centreX(), y, cell.centreX(), y, 4);
-            FreeRoom room = new FreeRoom(drawing, cell);
+
             if (spot.offset() >= drawn.row().end() && room.hasNoText(cell)) {
                 // Words about the log then look for another place.
                 Tint pale = Tint.mix(Ink.ACCENT, PALE, Ink.CARD);

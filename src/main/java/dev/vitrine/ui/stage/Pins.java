@@ -9,11 +9,10 @@ import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.DrawnElement;
-import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.sign.Callout;
 import dev.vitrine.ui.theme.Ink;
-import dev.vitrine.ui.theme.Tint;
 
 import java.util.List;
 
@@ -25,15 +24,13 @@ final class Pins {
 
     private Pins() {}
 
-    static void draw(DrawingBuilder drawing, Drawing stage, StageContent content) {
+    static void draw(Callout callout, Drawing stage, StageContent content) {
+        DrawingBuilder drawing = callout.drawing();
         List<Reference> pins =
                 content.options().references().stream()
                         .filter(each -> each.sign() == Sign.PIN)
                         .toList();
-        if (pins.isEmpty()) {
-            return;
-        }
-        PillPlaces room = new PillPlaces(stage);
+
         for (int i = 0; i < pins.size(); i++) {
             Reference pin = pins.get(i);
             List<DrawnElement> things = things(pin, stage, content.snapshot());
@@ -47,13 +44,7 @@ final class Pins {
                             : Box.union(things.stream().map(DrawnElement::bounds).toList());
             String text = drawing.fit(pin.phrase(), WIDTH_MAX, TextStyle.STRONG);
             boolean isLog = first.role() == DrawnElement.Role.REPLICA || pin.offsets() != null;
-            Box place = room.beside(thing, drawing.pillWidth(text), isLog);
-            if (!place.overlaps(thing)) {
-                double x = Math.clamp(place.centreX(), thing.x(), thing.right());
-                double edge = place.y() < thing.y() ? thing.y() : thing.bottom();
-                drawing.add(new Shape.Line(x, place.centreY(), x, edge, 1.5, Tint.of(Ink.ACCENT)));
-            }
-            Box box = drawing.pill(place.centreX(), place.centreY(), text, Ink.ACCENT, true);
+            Box box = callout.draw(thing, isLog, text, Ink.ACCENT);
             drawing.sign(
                     "pin-" + i,
                     text,

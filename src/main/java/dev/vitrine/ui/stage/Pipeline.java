@@ -1,22 +1,11 @@
 package dev.vitrine.ui.stage;
 
-import static dev.vitrine.text.Texts.say;
-import static dev.vitrine.ui.draw.NumberFormats.grouped;
-
-import dev.vitrine.lesson.Sign;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
-import dev.vitrine.projection.snapshot.Snapshot.Produced;
-import dev.vitrine.projection.snapshot.Subject;
-import dev.vitrine.ui.draw.DrawingBuilder;
-import dev.vitrine.ui.draw.SignMeaning;
-import dev.vitrine.ui.draw.TextStyle;
-import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.workload.ConsumerPlan;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 
 /// A program that reads and writes: a consumer of the app and one of its own producers. A lesson
 /// draws it as one card, that of the consumer.
@@ -36,30 +25,5 @@ record Pipeline(ClientView reader, ClientView writer) {
             }
         }
         return all;
-    }
-
-    /// What the card says about the writing. A text that refers to the producer means these words.
-    List<CardPart> parts(DrawingBuilder drawing, StageContent content, Ink ink, double width) {
-        Produced totals = Objects.requireNonNullElse(writer.produced(), Produced.NOTHING);
-        String text = say("has written %s to %s", grouped(totals.acknowledged()), writer.topic());
-        List<CardPart> lines =
-                CardPart.Line.wrapped(
-                        drawing, text, TextStyle.STRONG, Ink.TEXT, CardNote.inner(width));
-        lines.addAll(
-                new TransactionWords(drawing, content, writer, CardNote.inner(width)).ofProducer());
-        Subject subject = new Subject.OfClient(writer.name());
-        List<CardPart> parts = new ArrayList<>();
-        parts.add(
-                new CardNote(
-                        "writes-" + writer.name(),
-                        lines,
-                        false,
-                        new SignMeaning(null, List.of(subject), null, ink)));
-        if (content.options().refersTo(Sign.NAME_TAG, subject)) {
-            StageClient client =
-                    new StageClient(writer.name(), StageClient.Kind.PRODUCER, writer, null, null);
-            parts.addAll(new NameTag(drawing, content, client, width).parts());
-        }
-        return parts;
     }
 }

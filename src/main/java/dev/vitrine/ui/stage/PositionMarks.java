@@ -10,7 +10,6 @@ import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.log.MarkNames;
-import dev.vitrine.ui.stage.ReaderMarks.Reader;
 import dev.vitrine.ui.theme.Tint;
 
 import org.jspecify.annotations.Nullable;
@@ -69,13 +68,20 @@ record PositionMarks(SignLines lines, Box line, Readings readings, boolean withO
     private String whole() {
         ReplicaView log = lines.log().row().log();
         if (readings.reader().skipsAborted()
-                && ReaderMarks.isHeldBack(log)
+                && Reader.isHeldBack(log)
                 && readings.next() == log.lastStableOffset()) {
             return say("%s must wait here", readings.reader().group().name());
         }
         String offset = NumberFormats.grouped(readings.next());
         String group = readings.reader().group().name();
         return withOffset ? say("%s reads next: %s", group, offset) : say("next");
+    }
+
+    /// Whether the spare line has room for the triangle.
+    boolean fitsSpare() {
+        Box spare = lines.spare();
+        return spare != null
+                && lines.taken().isFree(place(new Form(spare, "", false), readings.next()));
     }
 
     /// Whether the whole mark and so much more fit into the group's line.

@@ -66,7 +66,9 @@ record ProducerNote(
             for (ClientMetadata.Leader leader : metadata.leaders()) {
                 boolean isOutdated =
                         metadata.stale().stream().anyMatch(each -> leader.id().equals(each.id()));
-                if (leader.node() >= 0 && (isOutdated || (hasOne && hasRoom))) {
+                if (leader.node() >= 0
+                        && ((isOutdated && content.chapterWants(Sign.NOTE, Sign.METADATA))
+                                || (hasOne && hasRoom))) {
                     return belief(leader, hasOne, isOutdated);
                 }
             }

@@ -9,9 +9,7 @@ import dev.vitrine.lesson.Term;
 import dev.vitrine.projection.snapshot.Delivery;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.Produced;
-import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.DrawingBuilder;
-import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.model.Forms;
 import dev.vitrine.ui.theme.Ink;
@@ -20,6 +18,7 @@ import dev.vitrine.workload.BatchSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /// Says what a producer does, and what became of its records.
 ///
@@ -27,6 +26,9 @@ import java.util.Objects;
 record ProducerSummary(
         DrawingBuilder drawing, StageContent content, ClientView producer, double width) {
     private static final double AIR = 5;
+
+    /// About how long a record and its answer travel on the screen.
+    private static final double ON_THEIR_WAY_S = 2;
 
     /// @param showsBatch whether a note shows the records that linger
     List<CardPart> parts(ClientDetail detail, boolean showsBatch) {
@@ -41,7 +43,9 @@ record ProducerSummary(
                 parts.addAll(
                         isNumberingTheSubject()
                                 ? lines(numbering(), TextStyle.STRONG, Ink.TEXT)
-                                : lines(does(options), TextStyle.BODY, Ink.MUTED));
+                                : does(options)
+                                        .map(words -> lines(words, TextStyle.BODY, Ink.MUTED))
+                                        .orElse(List.of()));
             }
             parts.addAll(batchSettings(detail));
             parts.addAll(detail == ClientDetail.LOW ? List.of() : inWords(results, showsBatch));
@@ -49,9 +53,7 @@ record ProducerSummary(
             parts.addAll(batchSettings(detail));
             parts.add(inOneLine(results));
         }
-        if (results.lost() > 0) {
-            parts.addAll(lost(grouped(results.lost()), detail));
-        }
+
         return parts;
     }
 
@@ -91,6 +93,7 @@ record ProducerSummary(
                         .filter(each -> each.settings().containsKey("acks"))
                         .toList();
         return content.options().explains(Term.IDEMPOTENCE)
+                && content.chapterWants(Sign.BATCH, Sign.TWICE, Sign.SENT_AGAIN, Sign.OVERTAKEN)
                 && producer.inApp()
                 && all.stream().allMatch(each -> "all".equals(each.settings().get("acks")))
                 && all.stream().map(ProducerSummary::isIdempotent).distinct().count() > 1;
@@ -110,28 +113,6 @@ record ProducerSummary(
     private boolean hasNameTag() {
         return producer.settings().containsKey(Forms.TRANSACTIONAL_ID)
                 && content.options().explains(Term.TRANSACTION);
-    }
-
-    /// A broker that is down may still have the records, so only then the pill leaves out the logs.
-    private List<CardPart> lost(String count, ClientDetail detail) {
-        String whole = say("%s lost: in no log", count);
-        boolean isInNoLog =
-                content.options().explains(Term.LOG) && content.snapshot().brokersDown() == 0;
-        String words =
-                isInNoLog && drawing.pillWidth(whole) <= width ? whole : say("%s lost", count);
-        Subject subject = new Subject.OfClient(producer.name());
-        SignMeaning meaning = SignMeaning.of(Sign.LOST, Ink.DANGER_TEXT, subject);
-        List<CardPart> parts = new ArrayList<>();
-        parts.add(
-                new CardPart.Pill(CardBadge.pill("lost-" + producer.name(), words, true, meaning)));
-        if (detail == ClientDetail.FULL) {
-            String why =
-                    producer.asksForNoAnswer()
-                            ? say("without an error")
-                            : say("it was told “stored”");
-            parts.addAll(lines(why, TextStyle.BODY, Ink.DANGER_TEXT));
-        }
-        return parts;
     }
 
     private List<CardPart> inWords(Produced results, boolean showsBatch) {
@@ -159,7 +140,7 @@ record ProducerSummary(
         if (results.pending() <= lingering && showsBatch && rate() > 0) {
             // The next line comes and goes with each batch.
             parts.add(new CardPart.Space(CardPart.Line.HEIGHT));
-        } else if (results.pending() > lingering) {
+        } else if (results.pending() > lingering + usuallyOnTheirWay()) {
             String count = grouped(results.pending() - lingering);
             parts.addAll(lines(pending(count), TextStyle.STRONG, Ink.WARNING_TEXT));
         }
@@ -168,6 +149,11 @@ record ProducerSummary(
             parts.addAll(lines(failed, TextStyle.STRONG, Ink.DANGER_TEXT));
         }
         return parts;
+    }
+
+    /// A producer with a rate always waits for some answers. A line for them would blink.
+    private double usuallyOnTheirWay() {
+        return content.isStill() ? 0 : Math.ceil(rate() * ON_THEIR_WAY_S);
     }
 
     private String pending(String count) {
@@ -223,31 +209,44 @@ record ProducerSummary(
         return CardPart.Line.wrapped(drawing, text, style, ink, width);
     }
 
-    private boolean differsOnlyInBatches() {
-        return new BatchSigns(content).areTheSubject()
-                && content.left().stream()
-                        .allMatch(each -> "all".equals(each.settings().get("acks")));
-    }
-
-    /// Which answers it waits for once that is explained, otherwise how much it sends.
-    private String does(StageOptions options) {
+    /// Which answers it waits for, where the step speaks of that or not all producers wait for all.
+    /// Otherwise how much it sends.
+    private Optional<String> does(StageOptions options) {
         String acks = producer.settings().getOrDefault("acks", "");
-        if (options.explains(Term.ACKS) && !acks.isEmpty() && !differsOnlyInBatches()) {
-            return say(
-                    switch (acks) {
-                        case "0" -> "waits for no answer (acks=0)";
-                        case "1" -> "waits for the leader only (acks=1)";
-                        default ->
-                                options.explains(Term.ISR)
-                                        ? "waits for every in-sync copy (acks=all)"
-                                        : "waits for every copy (acks=all)";
-                    });
+        boolean isUsual =
+                content.left().stream().allMatch(each -> "all".equals(each.settings().get("acks")));
+        if (options.explains(Term.ACKS)
+                && !acks.isEmpty()
+                && (!isUsual
+                        || (content.wantsSetting("acks")
+                                && !new BatchSigns(content).areTheSubject()))) {
+            return Optional.of(
+                    say(
+                            switch (acks) {
+                                case "0" -> "waits for no answer (acks=0)";
+                                case "1" -> "waits for the leader only (acks=1)";
+                                default ->
+                                        options.explains(Term.ISR)
+                                                ? "waits for every in-sync copy (acks=all)"
+                                                : "waits for every copy (acks=all)";
+                            }));
         }
         String number = rateNumber();
         if (number.isEmpty()) {
-            return say("sends %s", RecordNoun.of(producer.topic(), 2));
+            return content.isFocused()
+                    ? Optional.empty()
+                    : Optional.of(say("sends %s", RecordNoun.of(producer.topic(), 2)));
         }
-        long count = number.equals("1") ? 1 : 2;
-        return say("%s %s a second", number, RecordNoun.of(producer.topic(), count));
+        if (rate() > 0 && rate() < 1) {
+            return Optional.of(
+                    say(
+                            "one %s every %s",
+                            RecordNoun.of(producer.topic(), 1),
+                            Durations.of(Math.round(1_000 / rate()))));
+        }
+        return Optional.of(
+                say(
+                        "%s %s a second",
+                        number, RecordNoun.of(producer.topic(), number.equals("1") ? 1 : 2)));
     }
 }

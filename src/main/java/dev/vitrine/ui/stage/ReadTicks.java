@@ -8,9 +8,9 @@ import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.draw.TakenPlaces;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.log.Cell;
-import dev.vitrine.ui.stage.ReaderMarks.Reader;
 import dev.vitrine.ui.theme.Tint;
 import dev.vitrine.workload.GroupPosition.Read;
 
@@ -73,16 +73,23 @@ record ReadTicks(SignLines lines, Box line, Readings readings) {
         }
     }
 
+    /// Leaves room for the line that stands between two members.
+    private Box stretch(CellRun<String> run) {
+        Box cells = lines.at(line, run.from(), run.to());
+        return SignLines.in(
+                line, cells.x() + TakenPlaces.APART, cells.width() - 2 * TakenPlaces.APART);
+    }
+
     private boolean fits(CellRun<String> run, double around) {
-        double letters = lines.drawing().width(TurnControl.nameOf(run.value()), TextStyle.STRONG);
-        return letters + around <= lines.at(line, run.from(), run.to()).width();
+        double letters = lines.drawing().width(run.value(), TextStyle.STRONG);
+        return letters + around <= stretch(run).width();
     }
 
     /// @return false if another sign has the place
     private boolean named(CellRun<String> run) {
         DrawingBuilder drawing = lines.drawing();
-        Box box = lines.at(line, run.from(), run.to());
-        String name = TurnControl.nameOf(run.value());
+        Box box = stretch(run);
+        String name = run.value();
         double letters = drawing.width(name, TextStyle.STRONG);
         if (!lines.take(box)) {
             return false;

@@ -1,6 +1,6 @@
 package dev.vitrine.ui.stage;
 
-import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
@@ -10,14 +10,17 @@ import dev.vitrine.ui.log.MarkNames;
 /// takes the first one that leaves the cells high enough.
 enum ReaderRoom {
     /// Like [#FLAGS], with a spare line for the words that do not fit into the line of their group.
-    ROOMY(24, 22, 18, RecordMeasures.CELL_MAX),
+    ROOMY(24, 22, 18, ReaderRoom.CELL_MAX),
     /// A line for flags above the cells, and a line for each group below them.
     FLAGS(21, 19, 0, 22),
     /// Only a low line for each group.
     TIGHT(0, MarkNames.LINE, 0, 0);
 
-    /// More groups on one partition have no signs.
-    static final int GROUPS_MAX = 3;
+    /// The height of a cell on a stage with enough room, and none to spare.
+    static final double CELL_MAX = 28;
+
+    /// The lines of a share group in their whole form.
+    static final int SHARE_LINES = 4;
 
     private final double flags;
     private final double line;
@@ -43,7 +46,10 @@ enum ReaderRoom {
 
     /// The height above the cells.
     double above(StageContent content) {
-        return flags > 0 && content.options().explains(Term.COMMITTED_OFFSET) && isRead(content)
+        return flags > 0
+                        && content.willExplain(Term.COMMITTED_OFFSET)
+                        && hasFlags(content)
+                        && isRead(content)
                 ? flags
                 : 0;
     }
@@ -63,29 +69,56 @@ enum ReaderRoom {
     int lines(StageContent content) {
         int lines = 1;
         for (PartitionView partition : content.partitions()) {
-            int held = ReaderMarks.isHeldBack(partition.log(partition.leader())) ? 1 : 0;
+            boolean hasStable =
+                    content.willExplain(Term.LAST_STABLE_OFFSET)
+                            && (content.chapterNames(Sign.LAST_STABLE_OFFSET)
+                                    || (!content.isFocused()
+                                            && Reader.isHeldBack(
+                                                    partition.log(partition.leader()))));
             lines =
                     Math.max(
                             lines,
-                            held
+                            (hasStable ? 1 : 0)
                                     + Math.max(
                                             1,
-                                            content.readingGroups().shown(partition.id()).stream()
-                                                    .mapToInt(this::linesOf)
-                                                    .sum()));
+                                            content.readingGroups()
+                                                    .lines(partition.id(), linesOfShareGroup())));
         }
-        return lines + (RightsWords.needsLine(content) ? 1 : 0);
+        return lines + (hasAclLine(content) ? 1 : 0);
+    }
+
+    private int linesOfShareGroup() {
+        return this == ROOMY ? SHARE_LINES : 1;
     }
 
     int linesOf(GroupView group) {
-        return group.isShared() && this == ROOMY ? ShareMarks.LINES : 1;
+        return group.isShared() ? linesOfShareGroup() : 1;
     }
 
     private static boolean isRead(StageContent content) {
-        return content.partitions().stream().anyMatch(each -> groups(content, each.id()) > 0);
+        return content.partitions().stream()
+                .anyMatch(each -> content.readingGroups().lines(each.id(), 1) > 0);
     }
 
-    private static int groups(StageContent content, TopicPartition id) {
-        return Math.min(GROUPS_MAX, content.readingGroups().of(id).size());
+    /// Whether the chapter is about something that the committed offset explains.
+    static boolean hasFlags(StageContent content) {
+        return content.chapterWants(
+                Sign.COMMITTED,
+                Sign.LAG,
+                Sign.UNREAD,
+                Sign.CONTINUED,
+                Sign.RESET,
+                Sign.RESET_REFUSED,
+                Sign.COMMIT_RULE,
+                Sign.START,
+                Sign.SKIPPED,
+                Sign.FAILURE,
+                Sign.MISSED);
+    }
+
+    /// Whether the rows have a line for the ACLs of their topics.
+    static boolean hasAclLine(StageContent content) {
+        return (content.outlook().hasRights() || !content.snapshot().rights().acls().isEmpty())
+                && content.willExplain(Term.ACL);
     }
 }

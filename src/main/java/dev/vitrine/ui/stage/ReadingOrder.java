@@ -134,7 +134,7 @@ record ReadingOrder(
                         drawing,
                         isKept ? say("each key in order") : say("a key is out of order"),
                         TextStyle.STRONG,
-                        isKept ? Ink.GOOD_TEXT : Ink.DANGER_TEXT,
+                        isKept ? Ink.GOOD_TEXT : Ink.WARNING_TEXT,
                         CardNote.inner(width)));
         Subject subject = new Subject.OfClient(consumer.name());
         SignMeaning meaning = SignMeaning.of(Sign.ORDER, ClientColours.ink(consumer), subject);

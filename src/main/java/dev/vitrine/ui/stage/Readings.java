@@ -1,10 +1,10 @@
 package dev.vitrine.ui.stage;
 
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.run.RecordRow;
 import dev.vitrine.ui.log.Cell;
 import dev.vitrine.ui.log.RecordState;
 import dev.vitrine.ui.model.TransactionPart;
-import dev.vitrine.ui.stage.ReaderMarks.Reader;
 import dev.vitrine.workload.GroupPosition.Read;
 import dev.vitrine.workload.ShownConsumer;
 
@@ -17,6 +17,14 @@ import java.util.Objects;
 ///
 /// @param cells those of the log, without truncated ones
 record Readings(Reader reader, List<Cell> cells) {
+    /// The exception of a program that cannot process a record.
+    static final String PROCESSING_EXCEPTION = "ProcessingException";
+
+    static boolean failsOn(ClientView client, Cell cell) {
+        RecordRow row = cell.record();
+        return row != null && new ShownConsumer(client.settings()).failsOn(row.value());
+    }
+
     /// Whether the group's consumers would get the record of a cell.
     boolean gets(Cell cell) {
         return cell.state() != RecordState.DELETED
@@ -72,7 +80,7 @@ record Readings(Reader reader, List<Cell> cells) {
                 && reader.clients().stream()
                         .filter(client ->
                                 !new ShownConsumer(client.settings()).deadLetterTopic().isEmpty())
-                        .anyMatch(client -> BadRecordWords.failsOn(client, cell));
+                        .anyMatch(client -> failsOn(client, cell));
     }
 
     private boolean isNeverRead(Cell cell) {

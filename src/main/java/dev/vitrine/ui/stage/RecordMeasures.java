@@ -1,5 +1,6 @@
 package dev.vitrine.ui.stage;
 
+import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
@@ -47,7 +48,8 @@ record RecordMeasures(double title, double caption, double cellHeight, int cells
     private static final double TITLE = 18;
     private static final double FOOT = 4;
     static final double CELL_MIN = 17;
-    static final double CELL_MAX = 28;
+    static final double TIMES = 18;
+    static final double CELL_MAX = ReaderRoom.CELL_MAX;
 
     /// In lessons cells grow with the room, up to this height.
     static final double LARGE_MAX = 56;
@@ -98,8 +100,18 @@ record RecordMeasures(double title, double caption, double cellHeight, int cells
     static double belowCells(StageContent content) {
         return READ
                 + OFFSETS
-                + (content.options().coloursEpochs() ? MARK : 0)
-                + RecordTimes.height(content);
+                + (content.options().isLesson()
+                                && !content.options().showsAll()
+                                && content.willExplain(Term.LEADER_EPOCH)
+                                && hasCopies(content)
+                        ? MARK
+                        : 0)
+                + timesHeight(content);
+    }
+
+    /// The height of the line with the times of the records; 0 unless a text refers to them.
+    static double timesHeight(StageContent content) {
+        return content.chapterNames(Sign.TIMES) ? TIMES : 0;
     }
 
     private static double title(StageContent content) {
@@ -142,7 +154,10 @@ record RecordMeasures(double title, double caption, double cellHeight, int cells
                 content.partitions().stream()
                         .flatMap(partition -> partition.logs().stream())
                         .anyMatch(log -> !log.segments().isEmpty());
-        return hasSegments && content.options().explains(Term.SEGMENT) ? SegmentBoxes.CAPTION : 0;
+        return (hasSegments || content.chapterNames(Sign.SEGMENT, Sign.ACTIVE_SEGMENT))
+                        && content.willExplain(Term.SEGMENT)
+                ? SegmentBoxes.CAPTION
+                : 0;
     }
 
     /// Whether the cards are wide enough for [#CELLS_MIN] named cells.
@@ -151,21 +166,33 @@ record RecordMeasures(double title, double caption, double cellHeight, int cells
         return width / narrowPitch(measure, content, width) >= CELLS_MIN;
     }
 
+    /// Whether a row has a place for each record of the chapter, or for as many as it ever shows.
+    static boolean showsAll(TextMeasure measure, StageContent content, StageGeometry geometry) {
+        return of(measure, content, geometry).cells >= Math.min(RECORDS, columns(content));
+    }
+
     private static double width(StageGeometry geometry) {
         return geometry.cards().getFirst().width() - 2 * PADDING + GAP;
     }
 
-    /// The columns that the longest log takes.
+    /// The columns that the longest log takes, now or by the end of the chapter.
     private static long columns(StageContent content) {
         return content.partitions().stream()
-                .mapToLong(each -> reach(content, each) - first(each, RECORDS))
+                .mapToLong(each ->
+                        Math.max(
+                                content.outlook().records().getOrDefault(each.id().topic(), 0L),
+                                reach(content, each) - first(each, RECORDS)))
                 .max()
                 .orElse(0);
     }
 
     private static boolean neverEnds(StageContent content) {
         return content.options().isLesson()
-                && content.left().stream().anyMatch(each -> each.settings().containsKey("rate"));
+                && (content.left().stream().anyMatch(each -> each.settings().containsKey("rate"))
+                        || content.outlook().producers().stream()
+                                .anyMatch(plan ->
+                                        plan.recordsPerSecond() > 0
+                                                && content.isShown(plan.topic())));
     }
 
     private static boolean hasCopies(StageContent content) {
@@ -175,7 +202,7 @@ record RecordMeasures(double title, double caption, double cellHeight, int cells
     /// One past the last offset that needs a column: for a record, or for an answer.
     private static long reach(StageContent content, PartitionView partition) {
         long answers = content.options().answers().end(partition.id());
-        return Math.max(answers, Truncation.reach(partition, content.nowMs()));
+        return Math.max(answers, Truncation.reach(partition, content.nowMs(), true));
     }
 
     /// The pitch for a short log, with free places after it; 0 for a long log.

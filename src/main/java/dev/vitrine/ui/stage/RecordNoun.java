@@ -6,8 +6,7 @@ import static dev.vitrine.text.Texts.say;
 import dev.vitrine.text.Texts;
 
 import java.util.List;
-import java.util.Map;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// What a lesson calls the records of a topic.
 final class RecordNoun {
@@ -21,27 +20,15 @@ final class RecordNoun {
                     english("{1$price|prices}"),
                     english("{1$record|records}"));
 
-    /// A name that looks like an English plural: not `status`, `analysis`, `address` or `sms`.
-    private static final Pattern PLURAL = Pattern.compile(".*[aeiouy].*(?<![sui]|ic|\\bnew)s");
-
-    /// The endings whose singular only a dictionary knows: `movies` and `deliveries`, `caches` and
-    /// `lunches`, `valves` and `shelves`.
-    private static final Pattern IRREGULAR = Pattern.compile(".*[ihsxzov]es");
-
     private RecordNoun() {}
 
-    /// "orders" for the topic `orders`; "records" for a topic whose name is no plural or has no
-    /// translation, and "record" if its singular is not known.
+    /// "orders" for the topic `orders`; "records" for a topic whose noun nobody has written down.
     static String of(String topic, long count) {
-        if (!PLURAL.matcher(topic).matches()) {
-            return say("{1$record|records}", count);
-        }
-        Map<String, String> translations = Texts.language().translations();
-        String noun = "{1$" + topic.substring(0, topic.length() - 1) + "|" + topic + "}";
-        boolean isInEnglish = translations.isEmpty() || translations.containsKey(topic);
-        boolean isKnown =
-                translations.containsKey(noun)
-                        || (isInEnglish && (count != 1 || !IRREGULAR.matcher(topic).matches()));
-        return say(isKnown ? noun : "{1$record|records}", count);
+        return say(
+                Stream.concat(SHIPPED.stream(), Texts.language().translations().keySet().stream())
+                        .filter(noun -> noun.startsWith("{1$") && noun.endsWith("|" + topic + "}"))
+                        .findFirst()
+                        .orElse("{1$record|records}"),
+                count);
     }
 }

@@ -19,6 +19,9 @@ import dev.vitrine.ui.theme.Tint;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
+import java.util.List;
+
 /// Draws the rows of the cards at [ZoomLevel#RECORDS]: name and role, and below them the cells, the
 /// offsets and the readers.
 final class RecordRows {
@@ -30,14 +33,14 @@ final class RecordRows {
     private final StageContent content;
     private final RecordMeasures measures;
     private final StageLogs logs;
-    private final ReaderMarks marks;
+    private final RowNotes notes;
 
-    RecordRows(StageLogs logs, StageGeometry geometry) {
+    RecordRows(StageLogs logs, StageGeometry geometry, RowNotes notes) {
         this.drawing = logs.drawing();
         this.content = logs.content();
         this.measures = RecordMeasures.of(drawing::width, content, geometry);
         this.logs = logs;
-        this.marks = new ReaderMarks(content, logs.contents());
+        this.notes = notes;
     }
 
     /// The middle of the cells, from the top of the row.
@@ -45,18 +48,20 @@ final class RecordRows {
         return measures.centre() + content.readerRoom().above(content);
     }
 
+    /// @param header the line of the broker's name
     /// @return the box of the cells
     Box draw(
             NodeView node,
             PartitionView partition,
             ReplicaRole role,
             Box band,
+            Box header,
             Tint on,
             Signs signs) {
         double x = band.x() + RecordMeasures.PADDING - CardRows.BAND_INSET;
         double width = band.width() - 2 * (RecordMeasures.PADDING - CardRows.BAND_INSET);
         RoleWord word = RoleWord.of(content, node, partition, on);
-        if (word.isExplained(content.options())) {
+        if (word.isShown(content, partition)) {
             signs.add(word.text());
         }
         if (role == ReplicaRole.GONE) {
@@ -80,11 +85,19 @@ final class RecordRows {
                 new StageLogs.Room(
                         box, measures.pitch(), measures.cells(), on, segments(band, box));
         LogDrawing drawn = logs.draw(node, partition, log, room, signs);
-        if (partition.leader() == node.id()) {
-            marks.draw(drawn);
-            OffsetPlaces.draw(content.options().answers(), drawn);
+        List<Box> names = new ArrayList<>();
+        if (measures.title() > 0) {
+            names.add(
+                    new Box(
+                            x,
+                            band.y() + (measures.title() - header.height()) / 2 - TITLE_LIFT,
+                            width,
+                            header.height()));
         }
-        LogSigns.draw(content, partition, drawn, band);
+        if (content.rowsOn(node.id()).size() == 1) {
+            names.add(header);
+        }
+        notes.addWithLines(partition, drawn, names);
         OffsetWindow window = drawn.track().window();
         long last = Math.clamp(log.logEndOffset() - 1, window.from(), window.to() - 1);
         double right = drawn.track().cell(last).right();
@@ -107,7 +120,7 @@ final class RecordRows {
         TextStyle style = isLarge ? TextStyle.HEADING : TextStyle.STRONG;
         RoleWord role = RoleWord.of(content, node, partition, on).sized(isLarge);
         double room =
-                width - (role.isExplained(content.options()) ? ROLE_GAP + role.width(drawing) : 0);
+                width - (role.isShown(content, partition) ? ROLE_GAP + role.width(drawing) : 0);
         String name =
                 content.options().explains(Term.PARTITION)
                         ? drawing.fit(id, room, style)
@@ -119,7 +132,7 @@ final class RecordRows {
         }
         // A broker that is down follows nobody, and it may have been the leader.
         boolean hasRole = node.isUp() || partition.leader() == node.id();
-        if (hasRole && role.isExplained(content.options())) {
+        if (hasRole && role.isShown(content, partition)) {
             role.draw(drawing, end + ROLE_GAP, y, node, id);
         }
     }

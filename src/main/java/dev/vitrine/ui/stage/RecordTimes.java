@@ -17,16 +17,9 @@ import java.util.List;
 
 /// Writes the time of day of each record's timestamp below its offset.
 record RecordTimes(SignLines lines, StageContent content) {
-    private static final double HEIGHT = 18;
+    private static final double HEIGHT = RecordMeasures.TIMES;
     private static final double GAP = 8;
     private static final Ink INK = Ink.ACCENT;
-
-    /// The height of their line; 0 unless a text refers to them.
-    static double height(StageContent content) {
-        return content.options().references().stream().anyMatch(each -> each.sign() == Sign.TIMES)
-                ? HEIGHT
-                : 0;
-    }
 
     void draw(List<Cell> cells) {
         SignMeaning meaning = SignMeaning.of(Sign.TIMES, INK, lines.replica());

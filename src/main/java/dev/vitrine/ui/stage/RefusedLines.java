@@ -2,7 +2,6 @@ package dev.vitrine.ui.stage;
 
 import static dev.vitrine.text.Texts.say;
 
-import dev.vitrine.event.AclRule;
 import dev.vitrine.event.Reason;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.projection.snapshot.Denial;
@@ -15,12 +14,12 @@ import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.draw.TakenPlaces;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.grid.ZoomLevel;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -32,7 +31,8 @@ record RefusedLines(
         StageContent content,
         StageGeometry geometry,
         BrokerCards brokers,
-        ClientPlaces places) {
+        ClientPlaces places,
+        TakenPlaces taken) {
     /// The room between clients and brokers that the words need.
     static final double GAP = 136;
 
@@ -45,7 +45,8 @@ record RefusedLines(
     /// Whether a side needs that room. A lesson with ACLs keeps it, so that no card moves.
     static boolean needsRoom(StageContent content, boolean atLeft) {
         Rights rights = content.snapshot().rights();
-        if (content.options().isLesson() && !rights.acls().isEmpty()) {
+        if (content.options().isLesson()
+                && (content.outlook().hasRights() || !rights.acls().isEmpty())) {
             return true;
         }
         return !rights.denials().isEmpty()
@@ -55,28 +56,18 @@ record RefusedLines(
                                         && atLeft == (client.produces() || !client.consumes()));
     }
 
-    /// Whether this line stands for the usual one between a client and a topic.
-    static boolean replaces(StageContent content, String client, String topic) {
-        return switch (content.snapshot().rights().denials().get(client)) {
-            case Denial.OfRight right ->
-                    right.isOfTopic(topic) || !right.resourceType().equals(AclRule.TOPIC);
-            case Denial.OfLogin _ -> true;
-            case null -> false;
-        };
-    }
-
     void draw() {
         Map<String, Denial> denials = content.snapshot().rights().denials();
-        List<Box> taken = new ArrayList<>();
+
         for (ClientView client : denials.isEmpty() ? List.<ClientView>of() : content.clients()) {
             Denial denial = denials.get(client.name());
             if (denial != null) {
-                draw(client.name(), denial, taken);
+                draw(client.name(), denial);
             }
         }
     }
 
-    private void draw(String client, Denial denial, List<Box> taken) {
+    private void draw(String client, Denial denial) {
         boolean atLeft = places.left(client) != null;
         Box own = atLeft ? places.left(client) : places.reader(client);
         if (own == null) {
@@ -91,10 +82,9 @@ record RefusedLines(
                 pill.at(
                         atLeft ? from + AIR : from - AIR - pill.width(),
                         Math.max(0, y - pill.height() / 2));
-        if (taken.stream().anyMatch(box::overlaps)) {
+        if (!taken.hasNoText(box)) {
             return;
         }
-        taken.add(box);
         double barX = to - toBrokers * LineMarks.BAR_WIDTH;
         double endY = endY(denial, y);
         Tint red = Tint.of(Ink.DANGER);
@@ -112,7 +102,7 @@ record RefusedLines(
                                 box.right(), y, barX, endY, LineMarks.PEN, red, Shape.Dash.SOLID)
                         : new Shape.Wire(
                                 barX, endY, box.x(), y, LineMarks.PEN, red, Shape.Dash.SOLID));
-        LineMarks.bar(drawing, LineMarks.barAt(barX, endY, BAR));
+        LineMarks.bar(drawing, LineMarks.barAt(barX, endY, BAR), Ink.DANGER);
         pill.draw(drawing, box, Ink.DANGER_TEXT, true);
         Subject subject = new Subject.OfClient(client);
         drawing.add(

@@ -5,7 +5,6 @@ import static dev.vitrine.text.Texts.say;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
-import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.Box;
@@ -13,6 +12,7 @@ import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.sign.Note;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 
@@ -48,6 +48,23 @@ record ReplicaList(TopicPartition id, Ink ink, List<CardPart> parts) implements 
         return shown(content).stream()
                 .map(each -> new Maker(drawing, content, each, width - 2 * PADDING).list())
                 .toList();
+    }
+
+    /// The list in a few words, for the grid. There the row shows the rest.
+    static Note note(DrawingBuilder drawing, StageContent content, PartitionView partition) {
+        Maker maker = new Maker(drawing, content, partition, 0);
+        String brokers = Replication.listed(partition.replicas());
+        Words words =
+                maker.showsRacks()
+                        ? maker.places()
+                        : new Words(say("replicas %s", brokers), Ink.ACCENT);
+        return content.marked(
+                Note.of(
+                        "replica-list-" + partition.id(),
+                        Note.Look.STRONG,
+                        SignMeaning.of(Sign.REPLICA_LIST, words.ink, subject(partition.id())),
+                        words.text,
+                        brokers));
     }
 
     private static boolean isMoving(PartitionView partition) {
@@ -137,14 +154,13 @@ record ReplicaList(TopicPartition id, Ink ink, List<CardPart> parts) implements 
             return CardPart.Line.wrapped(drawing, words.text(), style, words.ink(), width);
         }
 
-        private String rack(int node) {
-            NodeView broker = content.snapshot().node(node);
-            return broker != null && content.options().explains(Term.RACK) ? broker.rack() : "";
+        private Replication replication() {
+            return new Replication(content, partition);
         }
 
         /// With racks the list is about places, and otherwise about the order.
         private boolean showsRacks() {
-            return partition.replicas().stream().noneMatch(node -> rack(node).isEmpty());
+            return replication().hasRacks();
         }
 
         private boolean showsOrder() {
@@ -159,7 +175,7 @@ record ReplicaList(TopicPartition id, Ink ink, List<CardPart> parts) implements 
             TextStyle style = showsRacks() ? TextStyle.BODY : TextStyle.NAME;
             spans.add(new CardPart.Span(say("Broker %s", node), style, Ink.TEXT));
             if (showsRacks()) {
-                spans.add(new CardPart.Span(rack(node), TextStyle.NAME, Ink.TEXT));
+                spans.add(new CardPart.Span(replication().rack(node), TextStyle.NAME, Ink.TEXT));
             }
             return new Entry(new CardPart.Line(spans), state(node));
         }
@@ -197,9 +213,9 @@ record ReplicaList(TopicPartition id, Ink ink, List<CardPart> parts) implements 
                         ? new Words(say("%s left: too few", running), Ink.DANGER_TEXT)
                         : new Words(say("%s left: enough", running), Ink.GOOD_TEXT);
             }
-            long racks = replicas.stream().map(this::rack).distinct().count();
+            long racks = replicas.stream().map(replication()::rack).distinct().count();
             return racks == replicas.size()
-                    ? new Words(say("each in another rack"), Ink.GOOD_TEXT)
+                    ? new Words(say("in %s {rack|racks}", racks), Ink.GOOD_TEXT)
                     : new Words(say("in only %s {rack|racks}", racks), Ink.WARNING_TEXT);
         }
 

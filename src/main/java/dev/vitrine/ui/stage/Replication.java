@@ -12,7 +12,9 @@ import dev.vitrine.projection.snapshot.FrameTraffic.Held;
 import dev.vitrine.projection.snapshot.Obstacles.LinkFault;
 import dev.vitrine.projection.snapshot.RequestApi;
 import dev.vitrine.projection.snapshot.SettingsFold;
+import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Snapshot.Range;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.log.LogRow;
@@ -150,6 +152,42 @@ record Replication(StageContent content, PartitionView partition) {
 
     private boolean isBad() {
         return hasTooFew() || partition.isr().isEmpty() || partition.isOffline();
+    }
+
+    /// The records that a follower is shown to lack. One that is in sync and can fetch lacks
+    /// records only for a moment, so that needs a text.
+    Range missing(ReplicaView log) {
+        boolean isNews = !partition.isr().contains(log.node()) || isStopped(log.node());
+        boolean isShown =
+                followers().contains(log.node())
+                        && (isNamed(Sign.BEHIND, log.node())
+                                || (isNews
+                                        && (content.options().explains(Term.FOLLOWER)
+                                                || content.options().explains(Term.ISR))));
+        return new Range(
+                log.logEndOffset(), Math.max(log.logEndOffset(), isShown ? partition.logEnd() : 0));
+    }
+
+    /// The lost records after the leader's last one that no log shows, because their disk is gone.
+    Range lostEverywhere() {
+        long to = partition.logEnd();
+        if (partition.logs().stream()
+                .allMatch(log -> log.lost().isEmpty() && log.ghosts().isEmpty())) {
+            for (Range lost : partition.lost()) {
+                to = lost.from() == to ? lost.to() : to;
+            }
+        }
+        return new Range(partition.logEnd(), to);
+    }
+
+    /// The rack of a broker; empty while racks are not explained.
+    String rack(int node) {
+        NodeView broker = content.snapshot().node(node);
+        return broker != null && content.options().explains(Term.RACK) ? broker.rack() : "";
+    }
+
+    boolean hasRacks() {
+        return partition.replicas().stream().noneMatch(node -> rack(node).isEmpty());
     }
 
     /// The first offset of a stopped broker's log that the leader has not copied; [LogRow#NEVER] if

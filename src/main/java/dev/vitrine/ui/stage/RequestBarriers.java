@@ -14,6 +14,7 @@ import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.draw.TakenPlaces;
 import dev.vitrine.ui.theme.Ink;
 
 import java.util.ArrayList;
@@ -26,9 +27,9 @@ import java.util.Set;
 /// dotted line of its own.
 ///
 /// @param lines as they were drawn
-/// @param taken the places of other signs; gets those of the barriers
+
 record RequestBarriers(
-        DrawingBuilder drawing, StageContent content, LinkLines lines, List<Box> taken) {
+        DrawingBuilder drawing, StageContent content, LinkLines lines, TakenPlaces taken) {
     private static final double BAR = 22;
     private static final double AIR = 2;
 
@@ -41,8 +42,10 @@ record RequestBarriers(
     /// that no card moves with each pause.
     static boolean needsRoom(StageContent content) {
         return !content.options().showsInternals()
-                && content.snapshot().throttling().quotas().stream()
-                        .anyMatch(each -> each.key().equals(QuotaKey.CONSUMER_BYTE_RATE.text()));
+                && (content.snapshot().throttling().quotas().stream()
+                                .anyMatch(each ->
+                                        each.key().equals(QuotaKey.CONSUMER_BYTE_RATE.text()))
+                        || (content.chapterNames(Sign.THROTTLED) && content.hasConsumers()));
     }
 
     void draw() {
@@ -73,9 +76,7 @@ record RequestBarriers(
             Ends ends = new Ends(each.last().clientId(), each.last().node());
             if (each.isPausing() && each.isOf(QuotaKey.CONSUMER_BYTE_RATE) && drawn.add(ends)) {
                 String text =
-                        say(
-                                "empty answer: must wait %s",
-                                LingeringNote.length(each.last().throttleMs()));
+                        say("empty answer: must wait %s", Durations.of(each.last().throttleMs()));
                 barrier(ends, lines.ofReader(ends.client, ends.node), false, text, Sign.THROTTLED);
             }
         }
@@ -100,13 +101,16 @@ record RequestBarriers(
         if (wires.isEmpty()) {
             return;
         }
-        Ink ink = sign == Sign.THROTTLED ? Ink.WARNING_TEXT : Ink.DANGER_TEXT;
+        Ink ink =
+                Exchange.isCut(content, ends.client, ends.node)
+                        ? Ink.DANGER_TEXT
+                        : Ink.WARNING_TEXT;
         double share = atLeft ? FROM_CLIENT : 1 - FROM_CLIENT;
         List<Box> bars =
                 wires.stream()
                         .map(wire -> LineMarks.barAt(wire.xAt(share), wire.yAt(share), BAR))
                         .toList();
-        bars.forEach(bar -> LineMarks.bar(drawing, bar));
+        bars.forEach(bar -> LineMarks.bar(drawing, bar, ink));
         Box all = Box.union(bars);
         Box whole = all.inset(-(NamedElements.SIDE_MIN - LineMarks.BAR_WIDTH) / 2);
         double gap = atLeft ? lines.leftGap() : lines.rightGap();
@@ -120,14 +124,15 @@ record RequestBarriers(
                         from + gap - 2 * AIR - pill.width());
         Box below = pill.at(x, all.bottom() + AIR);
         Box above = pill.at(x, all.y() - AIR - pill.height());
-        for (Box box : List.of(below, above)) {
-            if (pill.isShown() && box.y() >= 0 && taken.stream().noneMatch(box::overlaps)) {
+        for (Box box :
+                List.of(below, above, pill.at(x, below.y() + BAR), pill.at(x, above.y() - BAR))) {
+            if (pill.isShown() && box.y() >= 0 && taken.isFree(box)) {
                 pill.draw(drawing, box, ink, true);
                 whole = whole.union(box);
                 break;
             }
         }
-        taken.add(whole);
+
         SignMeaning meaning = new SignMeaning(sign, subjects(ends), null, ink);
         drawing.sign("barrier-requests-" + ends.client + "@" + ends.node, text, whole, meaning);
     }

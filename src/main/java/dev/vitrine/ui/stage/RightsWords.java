@@ -86,17 +86,14 @@ record RightsWords(DrawingBuilder drawing, StageContent content) {
         return parts;
     }
 
-    /// Whether the rows have a line for the ACLs of their topics.
-    static boolean needsLine(StageContent content) {
-        return !content.snapshot().rights().acls().isEmpty()
-                && content.options().explains(Term.ACL);
-    }
-
     /// Lists the ACLs of a topic below its first partition, and counts those that have no room. A
     /// lesson also shows the one that was just removed.
     void ofTopic(SignLines lines, Box line) {
         TopicPartition id = lines.log().row().log().id();
-        if (id.partition() != 0 || !needsLine(content) || !lines.take(line)) {
+        if (id.partition() != 0
+                || !ReaderRoom.hasAclLine(content)
+                || !content.options().explains(Term.ACL)
+                || !lines.take(line)) {
             return;
         }
         Rights rights = content.snapshot().rights();

@@ -49,6 +49,18 @@ final class Rings {
                         .add(element);
             }
         }
+        if (parts.isEmpty()) {
+            // Among topics and programs a partition has no replicas, and a card may stand for a
+            // group.
+            List<DrawnElement> others = NamedElements.ofThing(thing, elements);
+            if (!others.isEmpty()) {
+                String id =
+                        thing instanceof Subject.OfClient(String client)
+                                ? "client-" + client
+                                : name(thing) + "@";
+                parts.put("ring-" + id, others);
+            }
+        }
         return parts;
     }
 

@@ -64,8 +64,13 @@ record RoleWord(
         return isLarge ? TextStyle.NAME : TextStyle.SMALL_STRONG;
     }
 
-    boolean isExplained(StageOptions options) {
-        return options.explains(term);
+    /// The colours of the cells tell the roles. A focused stage has words for a leader that has
+    /// followers, and for what its chapter refers to.
+    boolean isShown(StageContent content, PartitionView partition) {
+        return content.options().explains(term)
+                && (term == Term.LEADER
+                        ? partition.replicas().size() > 1 || content.chapterWants(Sign.LEADER)
+                        : partition.isOffline() || content.chapterWants(Sign.FOLLOWER));
     }
 
     double width(DrawingBuilder drawing) {

@@ -102,7 +102,7 @@ record RowCardLayout(
             return cards;
         }
         Cards low = records(load, Air.LOW).cards(brokers, load);
-        return isWithin(brokers, low) ? low : cards;
+        return isWithin(brokers, low) || load.sides().bands() != null ? low : cards;
     }
 
     private Cards withAllRows(Box brokers, Load load) {

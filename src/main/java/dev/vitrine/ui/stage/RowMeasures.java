@@ -54,13 +54,13 @@ record RowMeasures(
     private static final double EXPLORED_HEIGHT_MIN = 15;
     private static final double WORDS_WIDTH = 124;
 
-    /// Whether the cells at [ZoomLevel#LANES] have names. A step with references needs them also
-    /// where the stage is too low for [ZoomLevel#RECORDS]. They have no offsets then.
+    /// Whether the cells at [ZoomLevel#LANES] have names. A step of a lesson needs them also where
+    /// the stage is too low for [ZoomLevel#RECORDS]. They have no offsets then.
     static boolean hasNames(StageContent content, StageGeometry geometry) {
         if (content.isExplored()) {
             return ExploredLevels.hasNames(content, geometry);
         }
-        return content.hasNeeds()
+        return content.needs() != null
                 && geometry.level() == ZoomLevel.LANES
                 && geometry.pitch() >= ROOMY_PITCH
                 && geometry.cards().getFirst().width() >= NAMES_FROM_WIDTH;

@@ -35,15 +35,13 @@ import java.util.stream.Stream;
 ///
 /// On a tight stage one pill has the holder or the state, and a count above 1.
 record ShareMarks(SignLines lines, StageContent content, GroupView group) {
-    /// The lines of the whole form.
-    static final int LINES = 4;
 
     private static final double AIR = 6;
 
     /// @param first the number of the group's first line
     void draw(int first, List<Cell> cells) {
         SharedPartition partition = group.shares().of(lines.log().row().log().id());
-        boolean isWhole = content.readerRoom().linesOf(group) == LINES;
+        boolean isWhole = content.readerRoom().linesOf(group) == ReaderRoom.SHARE_LINES;
         if (isWhole) {
             caption(lines.below(first));
         }
@@ -63,7 +61,8 @@ record ShareMarks(SignLines lines, StageContent content, GroupView group) {
             cells.reversed().stream()
                     .filter(cell -> partition.at(cell.offset()) != null)
                     .findFirst()
-                    .ifPresent(last -> nameCounts(lines.below(first + LINES - 1), last));
+                    .ifPresent(last ->
+                            nameCounts(lines.below(first + ReaderRoom.SHARE_LINES - 1), last));
         }
     }
 
@@ -148,7 +147,7 @@ record ShareMarks(SignLines lines, StageContent content, GroupView group) {
         write(at(line + 1, run), ink(span), lines.track().on(), byWhom(span));
         describe(sign(span), ink(span), top.union(at(line + 1, run)), run);
         if (content.options().explains(Term.DELIVERY_COUNT)) {
-            Ink ink = span.deliveries() > 1 ? Ink.DANGER_TEXT : Ink.MUTED;
+            Ink ink = span.deliveries() > 1 ? Ink.WARNING_TEXT : Ink.MUTED;
             write(
                     count,
                     ink,
@@ -164,7 +163,7 @@ record ShareMarks(SignLines lines, StageContent content, GroupView group) {
         ShareSpan span = run.value();
         Box box = at(line, run);
         if (lines.take(box)) {
-            String word = span.isLocked() ? name(span) : say(span.word());
+            String word = span.isLocked() ? span.client() : say(span.word());
             String count = span.deliveries() + "×";
             if (span.deliveries() > 1) {
                 pill(box, span, word + " " + count, count);
@@ -181,7 +180,7 @@ record ShareMarks(SignLines lines, StageContent content, GroupView group) {
     /// Only a member that holds or has finished the records is named.
     private String byWhom(ShareSpan span) {
         return switch (span.state()) {
-            case ACQUIRED, ACKNOWLEDGED -> name(span);
+            case ACQUIRED, ACKNOWLEDGED -> span.client();
             case AVAILABLE -> say("again");
             case ARCHIVED ->
                     span.change() == null
@@ -190,12 +189,6 @@ record ShareMarks(SignLines lines, StageContent content, GroupView group) {
                                     ? say("rejected")
                                     : say("at limit");
         };
-    }
-
-    private String name(ShareSpan span) {
-        return content.options().showsInternals() || span.client().isEmpty()
-                ? span.client()
-                : TurnControl.nameOf(span.client());
     }
 
     private Box at(int line, CellRun<ShareSpan> run) {

@@ -6,15 +6,18 @@ import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.draw.TakenPlaces;
 import dev.vitrine.ui.log.LogDrawing;
 import dev.vitrine.ui.log.LogTrack;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/// The lines above and below one row of named cells, and the places in them that signs have taken.
+/// The lines above and below one row of named cells.
 final class SignLines {
     /// The height of a sign in a line that is high enough.
     private static final double SIGN = DrawingBuilder.PILL_HEIGHT;
@@ -35,10 +38,13 @@ final class SignLines {
     /// The number of lines above the spare one.
     private int beforeSpare;
 
-    private final List<Box> taken = new ArrayList<>();
-    private final List<Box> wanted = new ArrayList<>();
+    private final TakenPlaces taken;
 
-    SignLines(LogDrawing log, StageContent content) {
+    /// The places of the ticks.
+    private final TakenPlaces wanted = new TakenPlaces();
+
+    SignLines(LogDrawing log, StageContent content, TakenPlaces taken) {
+        this.taken = taken;
         ReaderRoom room = content.readerRoom();
         this.log = log;
         this.top = log.track().box().bottom() + RecordMeasures.belowCells(content) + APART;
@@ -82,10 +88,6 @@ final class SignLines {
         beforeSpare = lines;
     }
 
-    boolean hasOneLine() {
-        return count == 1;
-    }
-
     /// The line above the cells; null on a tight stage.
     @Nullable Box above() {
         return above == 0 ? null : across(track().box().y() - above, SIGN);
@@ -114,30 +116,34 @@ final class SignLines {
         return in(line, x, track().cell(to - 1).right() - x);
     }
 
-    /// Takes a place if it is within the row and no sign has it.
+    /// Takes a place if it is within the row and free.
     boolean take(Box box) {
         Box all = across(box.y(), box.height());
-        boolean isFree = box.x() >= all.x() && box.right() <= all.right() && !touches(box, taken);
-        if (isFree) {
-            taken.add(box);
-        }
-        return isFree;
+        return box.x() >= all.x() && box.right() <= all.right() && taken.take(box);
+    }
+
+    TakenPlaces taken() {
+        return taken;
+    }
+
+    /// For words about the log itself, the best first.
+    ///
+    /// @param isRead whether groups have the lines below the cells
+    List<Box> all(boolean isRead) {
+        Stream<Box> below = IntStream.range(0, count).mapToObj(this::below);
+        Stream<Box> others = Stream.of(above(), spare()).filter(Objects::nonNull);
+        return (isRead ? Stream.concat(others, below) : Stream.concat(below, others)).toList();
     }
 
     /// Notes the place of a tick. Ticks come last, so that a sign without another place can cover
     /// them.
     void want(Box box) {
-        wanted.add(box);
+        wanted.reserve(box);
     }
 
     /// Like [#take], but it leaves the places of ticks free.
     boolean takeUnwanted(Box box) {
-        return !touches(box, wanted) && take(box);
-    }
-
-    private static boolean touches(Box box, List<Box> others) {
-        Box wider = in(box, box.x() - APART, box.width() + 2 * APART);
-        return others.stream().anyMatch(wider::overlaps);
+        return wanted.isFree(box) && take(box);
     }
 
     /// Adds the element of a sign. A click selects the first thing that it is about.

@@ -28,7 +28,8 @@ record SizeRuler(SignLines lines, StageContent content) {
     private static final double WIDTH = 2;
     private static final double END = 6;
 
-    void draw(Box line) {
+    /// @return false if it should be drawn, and the line has no room
+    boolean draw(Box line) {
         ReplicaView log = lines.log().row().log();
         TopicView topic = content.snapshot().topic(log.id().topic());
         SignMeaning meaning = SignMeaning.of(Sign.SIZE_LIMIT, Ink.WARNING_TEXT, lines.replica());
@@ -37,14 +38,14 @@ record SizeRuler(SignLines lines, StageContent content) {
                 || !(options.references().isEmpty() || options.refersTo(meaning))
                 || !options.explains(Term.RETENTION)
                 || !topic.configs().getOrDefault("cleanup.policy", "delete").equals("delete")) {
-            return;
+            return true;
         }
         long size = recordBytes(topic.name());
         long records = size == 0 ? 0 : number(topic.configs().get("retention.bytes")) / size;
         long from = Math.max(log.logStartOffset(), log.logEndOffset() - records);
         OffsetWindow window = lines.track().window();
         if (records == 0 || !window.shows(from) || from + records > window.to()) {
-            return;
+            return true;
         }
         Box span = lines.at(line, from, from + records);
         String noun = RecordNoun.of(topic.name(), records);
@@ -57,9 +58,15 @@ record SizeRuler(SignLines lines, StageContent content) {
                                 say("limit: %s", number))
                         .filter(each -> drawing.pillWidth(each) <= span.width())
                         .findFirst()
-                        .orElse("");
-        if (text.isEmpty() || !lines.take(span)) {
-            return;
+                        .orElse(say("limit: %s", number));
+        Box whole =
+                span.union(
+                        SignLines.in(
+                                span,
+                                span.centreX() - drawing.pillWidth(text) / 2,
+                                drawing.pillWidth(text)));
+        if (!lines.take(whole)) {
+            return false;
         }
         Ink ink = meaning.ink();
         double y = span.centreY();
@@ -71,6 +78,7 @@ record SizeRuler(SignLines lines, StageContent content) {
         drawing.sign(
                 lines.log().row().id("size-limit"), text, span, meaning.at(from, from + records));
         beyond(line, from);
+        return true;
     }
 
     /// Says why the records between the start of their segment and the ruler are still there.

@@ -1,6 +1,10 @@
 package dev.vitrine.ui.stage;
 
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.Action;
+import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.Reference;
+import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
@@ -9,6 +13,8 @@ import dev.vitrine.projection.snapshot.Snapshot.NodeState;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.TopicView;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.sign.Note;
 import dev.vitrine.ui.stage.RecordFlow.Way;
 
 import org.jspecify.annotations.Nullable;
@@ -20,14 +26,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// The nodes, partitions, clients and groups on the stage, in their order.
 final class StageContent {
     private static final int HUES_PER_TOPIC = 3;
 
-    /// In a lesson no partition has the colour of the first group.
-    private static final List<Integer> LESSON_HUES = List.of(0, 1, 2, 4, 5, 2, 1, 0, 4);
+    /// In a lesson no partition has the colour of the first group, or the green of "in sync".
+    private static final List<Integer> LESSON_HUES = List.of(0, 1, 4, 4, 1, 0, 1, 0, 4);
 
     /// With more partitions in the grid, each topic has one colour.
     private static final int COLOURED_PARTITIONS_MAX = 6;
@@ -47,7 +54,9 @@ final class StageContent {
     private final List<ClientView> left = new ArrayList<>();
     private final List<ClientView> right = new ArrayList<>();
     private final ReadingGroups readingGroups;
-    private final boolean hasNeeds;
+    private final @Nullable StepNeeds needs;
+    private final Outlook outlook;
+    private final boolean isFocused;
     private final LeftOut leftOut;
     private final @Nullable TopicPartition opened;
     private final List<Pipeline> pipelines;
@@ -56,7 +65,8 @@ final class StageContent {
     private long pulsingEndMs = Long.MAX_VALUE;
     private boolean isExplored;
     private boolean hasRoomForSigns;
-    private boolean isGrid;
+    private Lesson.Picture picture = Lesson.Picture.CARDS;
+    private boolean isNarrow;
     private boolean coloursTopics;
 
     /// With everything that the snapshot has.
@@ -75,7 +85,9 @@ final class StageContent {
             @Nullable TopicPartition opened,
             List<Way> ways) {
         this.opened = opened;
-        this.hasNeeds = needs != null;
+        this.needs = needs;
+        this.outlook = needs == null ? Outlook.NONE : needs.outlook();
+        this.isFocused = !options.references().isEmpty() || !outlook.references().isEmpty();
         if (opened != null) {
             this.leftOut = LeftOut.besides(opened.topic(), snapshot);
         } else {
@@ -85,9 +97,10 @@ final class StageContent {
         this.snapshot = snapshot;
         this.nowMs = nowMs;
         this.options = options;
-        this.readingGroups = new ReadingGroups(snapshot, options.references());
+        this.readingGroups =
+                new ReadingGroups(snapshot, references().toList(), outlook.consumers());
         this.brokers = snapshot.nodes().stream().filter(NodeView::broker).toList();
-        this.controllers = MajorityFrame.controllers(snapshot, options);
+        this.controllers = shownControllers();
         for (NodeView node : brokers) {
             rows.put(node.id(), new ArrayList<>());
             internal.put(node.id(), new ArrayList<>());
@@ -159,9 +172,122 @@ final class StageContent {
         return snapshot;
     }
 
-    /// Whether it is a step of a lesson that has references.
-    boolean hasNeeds() {
-        return hasNeeds;
+    @Nullable StepNeeds needs() {
+        return needs;
+    }
+
+    Outlook outlook() {
+        return outlook;
+    }
+
+    /// Whether texts refer to the stage. Then it leaves out what they do not need.
+    boolean isFocused() {
+        return isFocused;
+    }
+
+    /// Those of the step, and of the rest of its chapter.
+    Stream<Reference> references() {
+        return Stream.concat(options.references().stream(), outlook.references().stream());
+    }
+
+    /// Whether a text of the step refers to one of these signs.
+    boolean names(Sign... signs) {
+        return has(options.references(), signs);
+    }
+
+    /// Whether the step refers to a thing, or to a sign of it.
+    boolean names(Subject thing) {
+        return options.references().stream().anyMatch(each -> each.subjects().contains(thing));
+    }
+
+    /// Whether a group or one of its consumers is such a thing.
+    private boolean has(GroupView group, Predicate<Subject> wanted) {
+        return wanted.test(new Subject.OfGroup(group.name()))
+                || snapshot.clients().stream()
+                        .anyMatch(each ->
+                                each.group().equals(group.name())
+                                        && wanted.test(new Subject.OfClient(each.name())));
+    }
+
+    /// Whether the step names other groups of a partition, or names none and acts on others.
+    boolean isBesideThePoint(GroupView group, TopicPartition id) {
+        List<GroupView> all = readingGroups.shown(id);
+        Predicate<Subject> wanted =
+                needs == null || all.stream().anyMatch(each -> has(each, this::names))
+                        ? this::names
+                        : needs.now()::contains;
+        return isFocused && !has(group, wanted) && all.stream().anyMatch(each -> has(each, wanted));
+    }
+
+    /// Whether a text of the chapter refers to one of these signs.
+    boolean chapterNames(Sign... signs) {
+        return names(signs) || has(outlook.references(), signs);
+    }
+
+    /// Whether the step shows one of these signs: it refers to it, or the stage is not focused.
+    boolean wants(Sign... signs) {
+        return !isFocused || names(signs);
+    }
+
+    /// The same for signs that stay through their chapter.
+    boolean chapterWants(Sign... signs) {
+        return !isFocused || chapterNames(signs);
+    }
+
+    private static boolean has(List<Reference> references, Sign... signs) {
+        for (Reference each : references) {
+            for (Sign sign : signs) {
+                if (each.sign() == sign) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    /// Whether a setting is shown: the step speaks of it, or the stage is not focused.
+    boolean wantsSetting(String name) {
+        return !isFocused || (needs != null && needs.texts().contains(name));
+    }
+
+    /// Whether a term is explained by the end of the chapter.
+    boolean willExplain(Term term) {
+        return options.explains(term) || (!options.showsAll() && outlook.terms().contains(term));
+    }
+
+    /// The note, with whether a text refers to it.
+    Note marked(Note note) {
+        return note.named(options.refersTo(note.meaning()));
+    }
+
+    /// Whether changes wait, because too few controllers run.
+    boolean lacksMajority() {
+        return options.explains(Term.QUORUM) && Majority.of(snapshot).isLost();
+    }
+
+    /// A chapter that refers only to other things has no controllers, unless their majority is
+    /// lost.
+    private List<NodeView> shownControllers() {
+        List<NodeView> all = snapshot.nodes().stream().filter(node -> !node.broker()).toList();
+        boolean isNeeded =
+                chapterWants(Sign.MAJORITY, Sign.ACTIVE_CONTROLLER)
+                        || Majority.of(snapshot).isLost()
+                        || all.stream()
+                                .anyMatch(node ->
+                                        options.turn().stream()
+                                                        .anyMatch(action ->
+                                                                TurnControl.verb(action, node.id())
+                                                                        != null)
+                                                || references()
+                                                        .anyMatch(each ->
+                                                                each.subjects()
+                                                                        .contains(
+                                                                                new Subject.OfNode(
+                                                                                        node
+                                                                                                .id()))));
+        return isNeeded && (willExplain(Term.CONTROLLER) || willExplain(Term.QUORUM))
+                ? all
+                : List.of();
     }
 
     /// The only partition that is shown; null for all.
@@ -170,13 +296,37 @@ final class StageContent {
     }
 
     boolean isGrid() {
-        return isGrid;
+        return picture == Lesson.Picture.GRID;
+    }
+
+    Lesson.Picture picture() {
+        return picture;
+    }
+
+    /// Whether requests have lanes between the clients and the brokers.
+    boolean hasLanes() {
+        return picture == Lesson.Picture.CARDS && !isNarrow;
+    }
+
+    /// Whether producers are above the brokers, and consumers below.
+    boolean isNarrow() {
+        return isNarrow;
+    }
+
+    /// Only for `StageLayout`, before it draws.
+    void setNarrow(boolean isNarrow) {
+        this.isNarrow = isNarrow;
+    }
+
+    /// Only for `StageLayout`, before it draws.
+    void arrangeAsTopics() {
+        picture = Lesson.Picture.TOPICS;
     }
 
     /// Only for [StageLayout], before it draws. The producers get the order of their topics, so
     /// that their wires do not cross.
     void arrangeAsGrid() {
-        isGrid = true;
+        picture = Lesson.Picture.GRID;
         coloursTopics = partitions().size() > COLOURED_PARTITIONS_MAX;
         left.sort(
                 Comparator.comparingInt(client ->
@@ -186,9 +336,33 @@ final class StageContent {
                                 .orElse(Integer.MAX_VALUE)));
     }
 
-    /// Whether the step starts a producer.
-    boolean startsProducer() {
-        return !ClientOutline.of(this, List.of(), true).isEmpty();
+    /// Whether a producer is on the stage, or will be in this chapter.
+    boolean hasProducers() {
+        return !StageClient.left(this).isEmpty()
+                || starts(Action.StartProducer.class)
+                || outlook.producers().stream()
+                        .anyMatch(plan ->
+                                outlook.names(new Subject.OfClient(plan.name()))
+                                        || isShown(plan.topic()));
+    }
+
+    /// The same for a consumer.
+    boolean hasConsumers() {
+        return !StageClient.right(this).isEmpty()
+                || starts(Action.StartConsumer.class)
+                || outlook.consumers().stream()
+                        .anyMatch(plan ->
+                                outlook.names(new Subject.OfClient(plan.name()))
+                                        || plan.topics().stream().anyMatch(this::isShown));
+    }
+
+    private boolean starts(Class<? extends Action> kind) {
+        return Stream.concat(options.actions().stream(), options.turn().stream())
+                .anyMatch(kind::isInstance);
+    }
+
+    boolean isShown(String topic) {
+        return topics.stream().anyMatch(each -> each.name().equals(topic));
     }
 
     LeftOut leftOut() {
@@ -208,6 +382,11 @@ final class StageContent {
                 .filter(way -> isRead(way, id) && way.client().equals(consumer))
                 .mapToLong(Way::from)
                 .reduce(next, Math::min);
+    }
+
+    /// Whether records or an answer travel between a client and a broker.
+    boolean isOnItsWay(String client) {
+        return ways.stream().anyMatch(way -> way.client().equals(client));
     }
 
     private static boolean isRead(Way way, TopicPartition id) {

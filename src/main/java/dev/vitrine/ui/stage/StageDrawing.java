@@ -16,24 +16,59 @@ import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
 /// The stage at rest, and how to put on it what moves.
-///
-/// @param below the wires, which lie below the dots
-/// @param above everything else
-record StageDrawing(
-        Drawing below,
-        Drawing above,
-        Arrangement arrangement,
-        Highlight highlight,
-        RecordContents contents) {
+final class StageDrawing {
 
     private static final String SAMPLED = english("Only some requests are drawn.");
     private static final String DELIVERS =
             english("F10 delivers the selected message, or the one held longest.");
+
+    private final Drawing below;
+    private final Drawing above;
+    private final Drawing top;
+    private final Arrangement arrangement;
+    private final Highlight highlight;
+    private final RecordContents contents;
+
+    /// The rings, and the shapes of a lesson with its dimming. They are the same in each frame;
+    /// null before the first one.
+    private @Nullable Rest rest;
+
+    private record Rest(Drawing rings, List<Shape> shapes) {}
+
+    /// The drawings are those of [Layers].
+    StageDrawing(
+            Drawing below,
+            Drawing above,
+            Drawing top,
+            Arrangement arrangement,
+            Highlight highlight,
+            RecordContents contents) {
+        this.below = below;
+        this.above = above;
+        this.top = top;
+        this.arrangement = arrangement;
+        this.highlight = highlight;
+        this.contents = contents;
+    }
+
+    Drawing below() {
+        return below;
+    }
+
+    Drawing above() {
+        return above;
+    }
+
+    Arrangement arrangement() {
+        return arrangement;
+    }
 
     StageContent content() {
         return arrangement.content();
@@ -41,7 +76,7 @@ record StageDrawing(
 
     /// The same with other wires and cards.
     StageDrawing with(Drawing wires, Drawing cards) {
-        return new StageDrawing(wires, cards, arrangement, highlight, contents);
+        return new StageDrawing(wires, cards, top, arrangement, highlight, contents);
     }
 
     /// The complete drawing, with what moves at its place at a moment.
@@ -58,50 +93,66 @@ record StageDrawing(
         }
         Drawing between = moving.drawing(input.width(), above.height());
         DrawingBuilder standing = new DrawingBuilder(measure);
-        arrangement.drawStanding(standing, input, ways);
-        Pins.draw(standing, above, content());
-        Drawing onTop = standing.drawing(input.width(), above.height());
-        DrawingBuilder pointing = new DrawingBuilder(measure);
-        Rings.draw(pointing, above.elements(), pointedOut(input));
-        Drawing rings = pointing.drawing(input.width(), above.height());
-        DrawingBuilder pulsing = new DrawingBuilder(measure);
-        Pulsing.draw(pulsing, above.elements(), input, content().pulsingEndMs());
+        arrangement.drawHeld(standing, input);
+        Pulsing.draw(standing, above.elements(), input, content().pulsingEndMs());
         if (options.lit() != null) {
             NamedElements.of(
                             options.lit(),
-                            joined(below.elements(), above.elements(), onTop.elements()))
-                    .light(pulsing);
+                            joined(below.elements(), above.elements(), top.elements()))
+                    .light(standing);
         }
-        Drawing halos = pulsing.drawing(input.width(), above.height());
-        List<DrawnElement> bright = options.references().isEmpty() ? rings.elements() : List.of();
+        Drawing onTop = standing.drawing(input.width(), above.height());
+        Rest still = rest(input, measure);
         List<Shape> shapes =
                 options.isLesson()
-                        ? joined(
-                                arrangement
-                                        .dimming(bright, above.elements())
-                                        .apply(List.of(below, above)),
-                                between.shapes(),
-                                onTop.shapes(),
-                                halos.shapes())
+                        ? joined(still.shapes, between.shapes(), top.shapes(), onTop.shapes())
                         : joined(
                                 below.shapes(),
                                 between.shapes(),
                                 above.shapes(),
+                                top.shapes(),
                                 onTop.shapes(),
-                                rings.shapes());
-        Drawing whole =
-                new Drawing(
-                        between.width(),
-                        between.height(),
-                        shapes,
-                        // Rings come first, so that the mouse still reaches what they surround.
-                        joined(
-                                rings.elements(),
-                                below.elements(),
-                                between.elements(),
-                                above.elements(),
-                                onTop.elements()));
-        return AnswerMarks.on(whole, options.answers(), measure);
+                                still.rings.shapes());
+        // Rings come first, so that the mouse still reaches what they surround. The buttons of a
+        // card come last, because the card may be the place of an answer.
+        List<DrawnElement> cards = above.elements();
+        List<DrawnElement> buttons = List.of();
+        if (!options.answers().offered().isEmpty()) {
+            buttons = cards.stream().filter(each -> each.action() != null).toList();
+            cards = cards.stream().filter(each -> each.action() == null).toList();
+        }
+        return new Drawing(
+                between.width(),
+                between.height(),
+                shapes,
+                joined(
+                        still.rings.elements(),
+                        below.elements(),
+                        between.elements(),
+                        cards,
+                        top.elements(),
+                        onTop.elements(),
+                        buttons));
+    }
+
+    private Rest rest(DrawingInput input, TextMeasure measure) {
+        Rest known = rest;
+        if (known == null) {
+            DrawingBuilder pointing = new DrawingBuilder(measure);
+            Rings.draw(pointing, above.elements(), pointedOut(input));
+            Drawing rings = pointing.drawing(input.width(), above.height());
+            List<DrawnElement> bright = content().isFocused() ? List.of() : rings.elements();
+            known =
+                    new Rest(
+                            rings,
+                            content().options().isLesson()
+                                    ? arrangement
+                                            .dimming(bright, above.elements())
+                                            .apply(List.of(below, above))
+                                    : List.of());
+            rest = known;
+        }
+        return known;
     }
 
     private List<Subject> pointedOut(DrawingInput input) {

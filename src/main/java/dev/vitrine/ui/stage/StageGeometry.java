@@ -1,7 +1,10 @@
 package dev.vitrine.ui.stage;
 
 import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.grid.ZoomLevel;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.Collections;
 import java.util.List;
@@ -32,6 +35,14 @@ record StageGeometry(
         double footHeight,
         boolean grows) {
     private static final double TOP = 18;
+    static final double PADDING = 12;
+
+    /// On a narrow stage: beside the cards for the wires, at their right also for a copy line, and
+    /// between them and the clients.
+    private static final double GUTTER = 20;
+
+    private static final double GUTTER_WITH_COPY_LINE = 44;
+    private static final double BAND_GAP = 30;
     private static final double LEGEND_HEIGHT = 32;
 
     /// From this number of brokers on the side columns are narrower.
@@ -68,22 +79,31 @@ record StageGeometry(
     ///
     /// @param hasBatches whether the producers need room for their batches
     /// @param gapLeftMin the least room at the left of the brokers, like `gapRightMin` at the right
+    /// @param bands null unless the stage is narrow
     record Sides(
             boolean hasLeft,
             boolean hasRight,
             boolean hasBatches,
             double gapLeftMin,
-            double gapRightMin) {
+            double gapRightMin,
+            @Nullable Bands bands) {
         static final Sides BOTH = new Sides(true, true, false);
 
         Sides(boolean hasLeft, boolean hasRight, boolean hasBatches) {
-            this(hasLeft, hasRight, hasBatches, 0, 0);
+            this(hasLeft, hasRight, hasBatches, 0, 0, null);
         }
 
         Sides withGaps(double left, double right) {
-            return new Sides(hasLeft, hasRight, hasBatches, left, right);
+            return new Sides(hasLeft, hasRight, hasBatches, left, right, null);
+        }
+
+        static Sides narrow(Bands bands) {
+            return new Sides(false, false, false, 0, 0, bands);
         }
     }
+
+    /// The heights of the producers above the brokers, and of the consumers below them.
+    record Bands(double above, double below) {}
 
     /// How much there is to place.
     ///
@@ -170,6 +190,10 @@ record StageGeometry(
 
     private static StageGeometry in(
             ZoomLevel level, double width, double height, Load load, double gapMin) {
+        Bands bands = load.sides().bands();
+        if (bands != null) {
+            return narrow(level, width, height, load, bands);
+        }
         double margin = clamp(width * 0.02, 12, 32);
         boolean many = load.brokers() >= MANY_BROKERS;
         double left =
@@ -245,6 +269,38 @@ record StageGeometry(
                 load.grows());
     }
 
+    private static StageGeometry narrow(
+            ZoomLevel level, double width, double height, Load load, Bands bands) {
+        double inner = Math.floor(width - 2 * PADDING);
+        double top =
+                PADDING / 2
+                        + new ControllerStrip(PADDING, width - PADDING, load.controllers())
+                                .height();
+        Box clients = new Box(PADDING, top, inner, bands.above);
+        Box groups = new Box(PADDING, height - LEGEND_HEIGHT - bands.below, inner, bands.below);
+        double y = clients.bottom() + (bands.above > 0 ? BAND_GAP : PADDING);
+        double right = load.brokers() > 2 ? GUTTER_WITH_COPY_LINE : GUTTER;
+        Box brokers =
+                new Box(
+                        GUTTER,
+                        y,
+                        Math.floor(width - GUTTER - right),
+                        groups.y() - (bands.below > 0 ? BAND_GAP - PADDING : 0) - y);
+        Cards cards = RowCardLayout.of(level, brokers, load);
+        return new StageGeometry(
+                level,
+                clients,
+                brokers,
+                groups,
+                new Box(PADDING, groups.bottom(), inner, LEGEND_HEIGHT),
+                cards.boxes(),
+                cards.header(),
+                cards.pitch(),
+                cards.fitting(),
+                cards.footHeight(),
+                load.grows());
+    }
+
     /// The width of a side column: a share of the stage, and more in a small window.
     private static double side(double width, double share, double good) {
         return Math.max(
@@ -258,6 +314,20 @@ record StageGeometry(
     /// The height of the whole stage.
     double height() {
         return legend.bottom();
+    }
+
+    ControllerStrip strip(int controllers) {
+        return new ControllerStrip(clients.x(), groups.right(), controllers);
+    }
+
+    /// The line of a card in which the name of its broker stands.
+    Box nameLine(Box card) {
+        double height = DrawingBuilder.PILL_HEIGHT;
+        return new Box(
+                card.x() + PADDING,
+                Math.round(card.y() + header.nameY() - height / 2),
+                card.width() - 2 * PADDING,
+                height);
     }
 
     /// The middle of the gap above or below a card's row.

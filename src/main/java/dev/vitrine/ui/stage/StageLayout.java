@@ -3,9 +3,9 @@ package dev.vitrine.ui.stage;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.Lesson;
 import dev.vitrine.projection.snapshot.ClusterCounts;
 import dev.vitrine.projection.snapshot.Snapshot;
-import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawingBuilder;
@@ -17,6 +17,7 @@ import dev.vitrine.ui.draw.RecordHighlight;
 import dev.vitrine.ui.draw.TextMeasure;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.grid.GridButton;
+import dev.vitrine.ui.grid.GridFrame;
 import dev.vitrine.ui.grid.ZoomLevel;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
@@ -37,17 +38,14 @@ public final class StageLayout implements DrawingSource {
     /// Pixels of the wheel per zoom step.
     private static final double WHEEL_STEP = 40;
 
-    /// With fewer cells in a log, free play has the grid in place of the cards.
-    private static final int CELLS_MIN = 4;
-
-    /// With clients on both sides, a wider gap for lanes would make the cells too narrow.
-    private static final double LANE_BETWEEN_COLUMNS = 150;
-
-    /// From this number of brokers on, free play has the grid also for one partition.
-    private static final int MANY_BROKERS = 7;
-
     /// Pixels of the wheel per row of the grid.
     private static final double WHEEL_ROW = 14;
+
+    /// The grid scrolls, has all rows in view, or has the texts of the records.
+    private static final int GRID_DETAILS = 3;
+
+    /// The height of a plain card of a client.
+    private static final double BAND_MIN = 60;
 
     private final RecordFlow flow = new RecordFlow();
     private final StageMotion motion = new StageMotion();
@@ -62,7 +60,11 @@ public final class StageLayout implements DrawingSource {
     /// Whether the newest drawing reused the layout of another state.
     private boolean isBehind;
 
+    /// Whether nothing moves in the newest drawing.
+    private boolean isAtRest;
+
     private boolean isCompact;
+    private boolean isNarrow;
     private boolean isFrozen;
     private Snapshot drawnSnapshot = Snapshot.EMPTY;
     private @Nullable ZoomLevel chosen;
@@ -208,6 +210,7 @@ public final class StageLayout implements DrawingSource {
             setNeeds(other.needs);
         }
         setFrozen(other.isFrozen);
+        setNarrow(other.isNarrow);
     }
 
     /// The state in the newest drawing. In a lesson it may be behind the cluster.
@@ -225,6 +228,20 @@ public final class StageLayout implements DrawingSource {
     /// @param received what the consumers of a lesson received
     public void setReceived(ReceivedRecords received) {
         this.received = received;
+    }
+
+    /// The caller redraws the stage.
+    ///
+    /// @param isNarrow whether producers are above the brokers, and consumers below
+    public void setNarrow(boolean isNarrow) {
+        if (this.isNarrow != isNarrow) {
+            this.isNarrow = isNarrow;
+            last.forget();
+        }
+    }
+
+    public boolean isNarrow() {
+        return isNarrow;
     }
 
     /// Keeps the cells of a lesson small, for a picture that shows only a part of the stage.
@@ -322,10 +339,14 @@ public final class StageLayout implements DrawingSource {
         if (lately != null
                 && (isStillSo || last.isReadable(now, input, options.isLesson(), flow.ways()))) {
             isBehind |= !isStillSo && !last.hasPartsOf(now);
-            drawn = motion.show(lately, input, flow.ways(), measure);
+            if (!isAtRest || moves(input)) {
+                drawn = motion.show(lately, input, flow.ways(), measure);
+            }
+            isAtRest = !moves(input);
             return drawn;
         }
         isBehind = false;
+        isAtRest = false;
         drawnContents = contents.version();
         drawn = drawn(input, measure);
         isWaiting = contents.ask();
@@ -333,11 +354,21 @@ public final class StageLayout implements DrawingSource {
         return drawn;
     }
 
+    /// In free play requests travel all the time.
+    private boolean moves(DrawingInput input) {
+        return !options.isLesson()
+                || motion.isMoving()
+                || isPulsing()
+                || !flow.ways().isEmpty()
+                || !input.snapshot().traffic().waiting().isEmpty()
+                || !input.snapshot().traffic().swallowed().isEmpty();
+    }
+
     private Drawing drawn(DrawingInput input, TextMeasure measure) {
         if (opened != null
                 && !input.snapshot().nodes().isEmpty()
                 && (options.isLesson()
-                        || isOfGridOnly(chosen)
+                        || CardFit.isOfGridOnly(chosen)
                         || input.snapshot().partition(opened.topic(), opened.partition())
                                 == null)) {
             opened = null;
@@ -348,6 +379,7 @@ public final class StageLayout implements DrawingSource {
         content.setStill(input.isStill());
         pulsingEndMs.ifPresent(content::setPulsingEndMs);
         content.setExplored(isExplored());
+        content.setNarrow(isNarrow);
         if (content.brokers().isEmpty()) {
             motion.clear();
             rested = null;
@@ -364,11 +396,7 @@ public final class StageLayout implements DrawingSource {
             motion.clear();
             return new GroupsSideBySide(input, content, contents, measure).draw();
         }
-        StageGeometry cards = cards(content, input.width(), input.height(), measure);
-        StageDrawing there =
-                cards == null
-                        ? asGrid(content, input, measure)
-                        : asCards(content, cards, input, measure);
+        StageDrawing there = arranged(content, input, measure);
         if (there.arrangement().level() != shown) {
             shown = there.arrangement().level();
             onZoom.run();
@@ -378,19 +406,67 @@ public final class StageLayout implements DrawingSource {
         return motion.show(there, input, flow.ways(), measure);
     }
 
-    private StageDrawing asCards(
-            StageContent content, StageGeometry usual, DrawingInput input, TextMeasure measure) {
-        StageGeometry geometry = withRoomForLanes(usual, input, content, measure);
+    private StageDrawing arranged(StageContent content, DrawingInput input, TextMeasure measure) {
+        if (content.outlook().picture() == Lesson.Picture.TOPICS) {
+            return FlowStage.draw(input, content, contents, measure);
+        }
+        CardFit fit = fit(content, input.width(), input.height(), measure);
+        StageGeometry cards = fit.cards();
+        if (cards == null) {
+            return asGrid(content, input, measure);
+        }
+        StageGeometry geometry = fit.withRoomForLanes(cards);
         content.setRoomForSigns(ExploredLevels.hasSigns(content, geometry));
         return CardStage.draw(input, content, contents, geometry, received, measure);
+    }
+
+    private CardFit fit(StageContent content, double width, double height, TextMeasure measure) {
+        return new CardFit(
+                content,
+                width,
+                height,
+                chosen,
+                options.isLesson() && !isCompact,
+                isNarrow ? bands(content, width, measure) : null,
+                measure);
+    }
+
+    private StageGeometry.Bands bands(StageContent content, double width, TextMeasure measure) {
+        ClientColumns clients =
+                new ClientColumns(
+                        new DrawingBuilder(measure),
+                        content,
+                        Highlight.of(content.snapshot(), null),
+                        List.of(),
+                        received,
+                        contents);
+        double inner = Math.floor(width - 2 * StageGeometry.PADDING);
+        return new StageGeometry.Bands(
+                Math.max(clients.bandHeight(inner, true), content.hasProducers() ? BAND_MIN : 0),
+                Math.max(clients.bandHeight(inner, false), content.hasConsumers() ? BAND_MIN : 0));
+    }
+
+    private GridStage grid(
+            StageScene scene,
+            double width,
+            double height,
+            GridStage.View view,
+            TextMeasure measure) {
+        return new GridStage(
+                scene,
+                width,
+                height,
+                view,
+                isNarrow ? bands(scene.content(), width, measure).above() : 0,
+                measure);
     }
 
     private StageDrawing asGrid(StageContent content, DrawingInput input, TextMeasure measure) {
         content.arrangeAsGrid();
         Highlight highlight = Highlight.of(input.snapshot(), input.selection());
-        StageScene scene = new StageScene(content, contents, highlight, input.highlight());
+        StageScene scene = new StageScene(content, contents, highlight, input.highlight(), measure);
         GridStage.View view = new GridStage.View(chosen, (int) firstRow, wanted(input));
-        GridStage grid = new GridStage(scene, input.width(), input.height(), view, measure);
+        GridStage grid = grid(scene, input.width(), input.height(), view, measure);
         if (grid.frame().first() != (int) firstRow) {
             firstRow = grid.frame().first();
         }
@@ -408,90 +484,6 @@ public final class StageLayout implements DrawingSource {
                         : Stream.ofNullable(input.selection())
                                 .filter(each -> !each.equals(laidOutSelection));
         return things.flatMap(thing -> GridStage.partitionsOf(thing, input.snapshot())).toList();
-    }
-
-    private static boolean isOfGridOnly(@Nullable ZoomLevel level) {
-        return level == ZoomLevel.ROWS || level == ZoomLevel.MATRIX;
-    }
-
-    /// Whether the grid can show all that is wanted.
-    private boolean suitsGrid(StageContent content) {
-        int partitions = content.partitions().size();
-        if (!options.isLesson()) {
-            return opened == null && (partitions != 1 || content.brokers().size() >= MANY_BROKERS);
-        }
-        boolean hasSigns =
-                needs == null
-                        ? options.references().stream().allMatch(GridStage::shows)
-                        : needs.suitsGrid();
-        return chosen == null && partitions > 1 && hasSigns;
-    }
-
-    /// The places of the brokers' cards; null if the stage is a grid.
-    private @Nullable StageGeometry cards(
-            StageContent content, double width, double height, TextMeasure measure) {
-        List<PartitionView> partitions = content.partitions();
-        boolean suitsGrid = suitsGrid(content);
-        boolean isReplicated =
-                partitions.stream()
-                        .anyMatch(each -> each.id().partition() > 0 && each.replicas().size() > 1);
-        if (isOfGridOnly(chosen) || (suitsGrid && (!options.isLesson() || isReplicated))) {
-            return null;
-        }
-        // A film never takes the level of records by itself.
-        boolean mayShowRecords =
-                chosen == null ? options.isLesson() || isExplored() : chosen == ZoomLevel.RECORDS;
-        if (mayShowRecords) {
-            makeRoomForReaders(content, width, height);
-        }
-        StageGeometry.Load load = load(content);
-        if (chosen != null) {
-            return StageGeometry.of(chosen, width, height, load);
-        }
-        StageGeometry records = StageGeometry.of(ZoomLevel.RECORDS, width, height, load);
-        if (mayShowRecords
-                && (options.isLesson() || ExploredLevels.hasSigns(content, records))
-                && hasRoomForRecords(records, height, content, measure)) {
-            return records;
-        }
-        StageGeometry lanes = StageGeometry.of(ZoomLevel.LANES, width, height, load);
-        int cells = RowMeasures.of(measure, content, lanes).cells(lanes.cards().getFirst().width());
-        boolean fits = hasRoom(lanes, height, load) && (options.isLesson() || cells >= CELLS_MIN);
-        return opened != null || (fits && !suitsGrid) ? lanes : null;
-    }
-
-    /// Widens the gap at the left of the brokers for lanes, as far as the logs allow.
-    private StageGeometry withRoomForLanes(
-            StageGeometry usual, DrawingInput input, StageContent content, TextMeasure measure) {
-
-        for (double gap : laneGaps(content, input.width())) {
-            StageGeometry wider =
-                    StageGeometry.of(
-                            usual.level(), input.width(), input.height(), load(content), gap);
-            if (usual.level() == ZoomLevel.RECORDS
-                    ? hasRoomForRecords(wider, input.height(), content, measure)
-                    : wider.fitting() >= usual.fitting() && wider.height() <= usual.height()) {
-                return wider;
-            }
-        }
-        return usual;
-    }
-
-    /// The best first. A step with needs keeps one gap for its whole chapter, so that no card moves
-    /// when a lane comes or goes.
-    private List<Double> laneGaps(StageContent content, double width) {
-        List<Double> gaps = ExchangeLanes.gaps(width);
-        if (needs == null) {
-            return Exchange.of(content).isEmpty() ? List.of() : gaps;
-        }
-        StageGeometry.Sides sides = sides(content);
-        if (!sides.hasLeft()) {
-            return List.of();
-        } else if (!needs.hasLanes()) {
-            return List.of(gaps.getLast());
-        }
-        double most = sides.hasRight() ? LANE_BETWEEN_COLUMNS : gaps.getFirst();
-        return gaps.stream().map(gap -> Math.min(gap, most)).toList();
     }
 
     @Override
@@ -513,84 +505,31 @@ public final class StageLayout implements DrawingSource {
         return !options.turn().isEmpty() && frameMs < pulsingEndMs.orElse(Long.MAX_VALUE);
     }
 
-    /// Whether a lesson's stage of this size shows the texts of the records. The grid says less in
-    /// place of smaller letters, so for it all rows in view are enough.
-    public boolean showsRecords(
-            Snapshot snapshot, double width, double height, TextMeasure measure) {
+    /// How much a lesson's stage of this size shows. Only the order of the numbers means something.
+    public int detail(Snapshot snapshot, double width, double height, TextMeasure measure) {
         StageContent content =
                 new StageContent(snapshot, snapshot.atMs(), options, needs, null, List.of());
-        if (suitsGrid(content) && cards(content, width, height, measure) == null) {
-            content.arrangeAsGrid();
-            StageScene scene =
-                    new StageScene(
-                            content, contents, Highlight.of(snapshot, null), RecordHighlight.NONE);
-            GridStage.View view = new GridStage.View(chosen, 0, List.of());
-            return !new GridStage(scene, width, height, view, measure).frame().scrolls();
+        content.setNarrow(isNarrow);
+        if (content.brokers().isEmpty() || content.outlook().picture() == Lesson.Picture.TOPICS) {
+            return 0;
         }
-        StageGeometry records = StageGeometry.of(ZoomLevel.RECORDS, width, height, load(content));
-        return hasRoomForRecords(records, height, content, measure);
-    }
-
-    private StageGeometry.Load load(StageContent content) {
-        boolean grows = content.options().isLesson() && !isCompact;
-        return new StageGeometry.Load(
-                content.brokers().stream().map(node -> content.rowsOn(node.id()).size()).toList(),
-                content.hasInternal(),
-                RecordMeasures.around(content),
-                RecordMeasures.caption(content),
-                content.isExplored(),
-                (grows ? sides(content) : StageGeometry.Sides.BOTH)
-                        .withGaps(
-                                RefusedLines.needsRoom(content, true) ? RefusedLines.GAP : 0,
-                                RefusedLines.needsRoom(content, false)
-                                                || RequestBarriers.needsRoom(content)
-                                        ? RefusedLines.GAP
-                                        : 0),
-                grows || content.isExplored(),
-                content.controllers().size());
-    }
-
-    /// The columns in which [ClientColumns] draws something in a lesson.
-    private static StageGeometry.Sides sides(StageContent content) {
-        List<TurnControl> controls = TurnControl.of(content.options(), content.snapshot());
-        return new StageGeometry.Sides(
-                !StageClient.left(content).isEmpty()
-                        || !ClientOutline.of(content, controls, true).isEmpty(),
-                !StageClient.right(content).isEmpty()
-                        || !ReplicaList.shown(content).isEmpty()
-                        || !ClientOutline.of(content, controls, false).isEmpty(),
-                new BatchSigns(content).areTheSubject());
-    }
-
-    /// Gives the signs of the readers as much height as the cells can spare.
-    private void makeRoomForReaders(StageContent content, double stageWidth, double height) {
-        double width = withRecords(content, stageWidth, height).cards().getFirst().width();
-        for (ReaderRoom room : ReaderRoom.values()) {
-            content.setReaderRoom(room);
-            StageGeometry geometry = withRecords(content, stageWidth, height);
-            // Segments matter more than a spare line.
-            double caption = room == ReaderRoom.ROOMY ? RecordMeasures.caption(content) : 0;
-            if (hasRoom(geometry, height, load(content))
-                    && geometry.cards().getFirst().width() >= width
-                    && geometry.pitch() - RecordMeasures.around(content) - caption
-                            >= room.cellMin()) {
-                return;
-            }
+        CardFit fit = fit(content, width, height, measure);
+        StageGeometry cards = fit.cards();
+        if (cards != null) {
+            return GRID_DETAILS + fit.detail(cards);
         }
-    }
-
-    private StageGeometry withRecords(StageContent content, double width, double height) {
-        return StageGeometry.of(ZoomLevel.RECORDS, width, height, load(content));
-    }
-
-    private boolean hasRoomForRecords(
-            StageGeometry records, double height, StageContent content, TextMeasure measure) {
-        return hasRoom(records, height, load(content))
-                && RecordMeasures.hasRoom(measure, content, records);
-    }
-
-    private static boolean hasRoom(StageGeometry geometry, double height, StageGeometry.Load load) {
-        return geometry.fitting() >= load.rows() && geometry.height() <= height;
+        content.arrangeAsGrid();
+        StageScene scene =
+                new StageScene(
+                        content,
+                        contents,
+                        Highlight.of(snapshot, null),
+                        RecordHighlight.NONE,
+                        measure);
+        GridFrame frame =
+                grid(scene, width, height, new GridStage.View(chosen, 0, List.of()), measure)
+                        .frame();
+        return frame.scrolls() ? 0 : frame.level() == ZoomLevel.RECORDS ? 2 : 1;
     }
 
     private static Drawing empty(DrawingInput input, TextMeasure measure) {

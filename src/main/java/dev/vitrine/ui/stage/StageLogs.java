@@ -82,7 +82,9 @@ record StageLogs(
         boolean isNamed = Detail.of(room.pitch) == Detail.NAMED;
         long first = RecordMeasures.first(partition, room.columns);
         boolean showsAll =
-                isNamed && Truncation.reach(partition, content.nowMs()) - first <= room.columns;
+                isNamed
+                        && Truncation.reach(partition, content.nowMs(), room.hasLinesBelow) - first
+                                <= room.columns;
         int free = isNamed && !showsAll ? Math.min(NOTE_COLUMNS, room.columns - 1) : 0;
         LogScroll scroll = new LogScroll(partition, room.columns - free);
         first = showsAll ? first : scroll.first(content.nowMs());
@@ -102,7 +104,7 @@ record StageLogs(
                         !isNamed && showsHighWatermark(node) && high > first ? high : LogRow.NEVER);
         Box boxes = log.segments().isEmpty() ? null : room.segments;
         window = boxes == null ? window : window.brokenAt(log.segments());
-        LogRow row = row(node, partition, log, window);
+        LogRow row = row(node, partition, log, window, room.hasLinesBelow);
         LogTrack track = new LogTrack(drawing, palette, room.box, window, room.on, signs);
         LogDrawing drawn = new LogDrawing(row, track);
         if (isNamed) {
@@ -125,7 +127,9 @@ record StageLogs(
                 new LogElements(drawn).addLinks();
             }
         }
-        if (isLeftBehind && MissingRecords.count(new Replication(content, partition), log) == 0) {
+        if (isLeftBehind
+                && (!content.showsSigns()
+                        || new Replication(content, partition).missing(log).size() == 0)) {
             behind(labels, drawn, behind);
         }
         if (window.detail() == Detail.SQUARE
@@ -187,7 +191,11 @@ record StageLogs(
     }
 
     private LogRow row(
-            NodeView node, PartitionView partition, ReplicaView log, OffsetWindow window) {
+            NodeView node,
+            PartitionView partition,
+            ReplicaView log,
+            OffsetWindow window,
+            boolean hasLinesBelow) {
         StageOptions options = content.options();
         // Only a record says to which transaction it belongs.
         boolean needsRecords =
@@ -200,7 +208,7 @@ record StageLogs(
         if (showsHighWatermark(node)) {
             marks.add(LogMark.HIGH_WATERMARK);
         }
-        if (node.isUp() && needsRecords && ReaderMarks.isHeldBack(log)) {
+        if (node.isUp() && needsRecords && Reader.isHeldBack(log)) {
             marks.add(LogMark.LAST_STABLE_OFFSET);
         }
         boolean byEpoch =
@@ -213,7 +221,7 @@ record StageLogs(
                 committedTo(content, node, partition, log, window),
                 LogRow.NEVER,
                 byEpoch ? LogRow.BY_EPOCH : content.hue(partition.id()),
-                truncation(partition, log, window),
+                truncation(partition, log, window, hasLinesBelow),
                 marks,
                 needsRecords ? contents : null,
                 isCompacted(partition));
@@ -244,7 +252,7 @@ record StageLogs(
     /// A row has room for one: that with the lost records that the user asked to see, or else the
     /// newest.
     private List<Truncation> truncation(
-            PartitionView partition, ReplicaView log, OffsetWindow window) {
+            PartitionView partition, ReplicaView log, OffsetWindow window, boolean hasLinesBelow) {
         List<Range> asked = wanted.lost() ? wanted.of(log.id()) : List.of();
         for (Ghost ghost : log.ghosts().reversed()) {
             if (ghost.lost().stream().anyMatch(lost -> asked.stream().anyMatch(lost::overlaps))) {
@@ -257,11 +265,11 @@ record StageLogs(
         }
         // Below a follower's offsets the line of the readers is free.
         boolean fitsBelow =
-                window.detail() == Detail.NAMED
-                        && partition.leader() != log.node()
-                        && !content.options().coloursEpochs();
+                hasLinesBelow
+                        && window.detail() == Detail.NAMED
+                        && partition.leader() != log.node();
         Ghost ghost = newest.ghost();
-        boolean isReplaced = ghost.lost().isEmpty() && ghost.range().to() <= log.logEndOffset();
+        boolean isReplaced = ghost.range().from() < log.logEndOffset();
         return List.of(fitsBelow && isReplaced ? Truncation.belowItsOffsets(ghost) : newest);
     }
 

@@ -102,7 +102,11 @@ public record StageOptions(
     boolean refersTo(SignMeaning meaning) {
         return references.stream()
                 .filter(each -> each.sign() == meaning.sign())
-                .anyMatch(each -> each.subjects().stream().allMatch(meaning::isAbout));
+                .filter(each -> each.subjects().stream().allMatch(meaning::isAbout))
+                .anyMatch(each ->
+                        each.offsets() == null
+                                || meaning.offsets() == null
+                                || each.offsets().overlaps(meaning.offsets()));
     }
 
     /// Whether a text of the step refers to this sign at an offset of a partition.

@@ -1,6 +1,7 @@
 package dev.vitrine.ui.stage;
 
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
@@ -9,9 +10,11 @@ import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.projection.snapshot.Snapshot.TopicView;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.RecordHighlight;
 import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.draw.TextMeasure;
 import dev.vitrine.ui.grid.GridScene;
 import dev.vitrine.ui.grid.Readers;
 import dev.vitrine.ui.log.Cell;
@@ -26,6 +29,8 @@ import dev.vitrine.ui.sign.Note;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -36,20 +41,23 @@ final class StageScene implements GridScene {
     private final RecordContents contents;
     private final Highlight highlight;
     private final RecordHighlight wanted;
-    private final GridNotes notes;
+    private final SignRules rules;
+    private final TextMeasure measure;
     private final List<Readers> readers;
 
     StageScene(
             StageContent content,
             RecordContents contents,
             Highlight highlight,
-            RecordHighlight wanted) {
+            RecordHighlight wanted,
+            TextMeasure measure) {
+        this.measure = measure;
         this.content = content;
         this.contents = contents;
         this.highlight = highlight;
         this.wanted = wanted;
-        this.notes = new GridNotes(content, contents);
-        this.readers = new GridReaders(content, contents, highlight, notes).all();
+        this.rules = new SignRules(content, contents);
+        this.readers = new GridReaders(content, contents, highlight, rules).all();
     }
 
     StageContent content() {
@@ -64,8 +72,8 @@ final class StageScene implements GridScene {
         return highlight;
     }
 
-    GridNotes notes() {
-        return notes;
+    SignRules rules() {
+        return rules;
     }
 
     @Override
@@ -169,7 +177,10 @@ final class StageScene implements GridScene {
             contents.want(partition, log, node.isUp(), window.from(), window.to());
         }
         ReplicaRole role = ReplicaRole.of(node, partition);
-        boolean hasMark = role == ReplicaRole.LEADER && !content.options().isLesson();
+        boolean hasMark =
+                role == ReplicaRole.LEADER
+                        && (!content.options().isLesson()
+                                || content.chapterNames(Sign.HIGH_WATERMARK));
         return new LogRow(
                 log,
                 role,
@@ -185,13 +196,24 @@ final class StageScene implements GridScene {
     }
 
     @Override
-    public List<Note> notes(NodeView node, PartitionView partition, List<Cell> cells) {
-        return notes.ofReplica(node, partition, cells);
+    public List<Note> notes(
+            NodeView node, PartitionView partition, @Nullable LogRow row, List<Cell> cells) {
+        List<Note> all =
+                new ArrayList<>(new GridRoles(new Replication(content, partition)).of(node));
+        all.addAll(rules.ofReplica(partition, node.id(), row, cells));
+        // A loss matters more than a role.
+        all.sort(Comparator.comparing(note -> note.meaning().sign() != Sign.LOST));
+        return all;
     }
 
     @Override
     public List<Note> notes(PartitionView partition) {
-        return notes.ofPartition(partition);
+        List<Note> all =
+                new ArrayList<>(new GridRoles(new Replication(content, partition)).ofPartition());
+        Stream.of(ReplicaList.note(new DrawingBuilder(measure), content, partition))
+                .filter(Note::isNamed)
+                .forEach(all::add);
+        return all;
     }
 
     @Override

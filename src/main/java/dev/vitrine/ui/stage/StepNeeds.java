@@ -4,6 +4,8 @@ import dev.vitrine.event.AclRule;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.fault.Route;
 import dev.vitrine.lesson.Action;
+import dev.vitrine.lesson.ChangeableSetting;
+import dev.vitrine.lesson.Control;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Question;
@@ -23,39 +25,49 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What a step with references needs on the stage: the things that it names or acts on. It comes
-/// from the lesson file and not from the cluster, so it stays the same during the step. [LeftOut]
-/// finds the rest.
+/// What a step needs on the stage: the things that it names or acts on. It comes from the lesson
+/// file and not from the cluster, so it stays the same during the step. [LeftOut] finds the rest.
 ///
 /// @param earlier the things of each earlier step of its chapter
 /// @param later those of all later steps of its chapter
 /// @param showsClosed whether it refers to a sign that any closed client may have
 /// @param hasLanes whether its chapter shows answers or stopped requests between the producers and
 ///   the brokers
-/// @param suitsGrid whether the grid can show all that its chapter refers to
+/// @param texts all that the student reads in the step
 public record StepNeeds(
         List<Set<Subject>> earlier,
         Set<Subject> now,
         Set<Subject> later,
         boolean showsClosed,
         boolean hasLanes,
-        boolean suitsGrid) {
+        String texts,
+        Outlook outlook) {
     /// The signs that are on the card of a client, or on its line.
     private static final Set<Sign> OF_CLIENTS =
             EnumSet.of(Sign.STATE, Sign.NOTE, Sign.NAME_TAG, Sign.ORDER);
 
-    /// @param index of the step in its chapter, from 0
-    public static StepNeeds of(Lesson.Chapter chapter, int index) {
-        List<Step> steps = chapter.steps();
-        List<Set<Subject>> things = steps.stream().map(StepNeeds::things).toList();
+    /// @param chapter from 0, like `index` of the step in it
+    public static StepNeeds of(Lesson lesson, int chapter, int index) {
+        List<Step> steps = lesson.chapters().get(chapter).steps();
+        Step step = steps.get(index);
+        Outlook outlook = Outlook.of(lesson, chapter);
+        // A chapter without references keeps all topics and clients.
+        boolean keepsAll = outlook.references().isEmpty();
+        List<Set<Subject>> things =
+                steps.stream().map(each -> keepsAll ? Set.<Subject>of() : things(each)).toList();
         return new StepNeeds(
                 things.subList(0, index),
                 things.get(index),
                 things.stream().skip(index + 1L).flatMap(Set::stream).collect(Collectors.toSet()),
-                steps.get(index).guidance().references().stream()
-                        .anyMatch(StepNeeds::isOfAnyClient),
+                keepsAll
+                        || step.guidance().references().stream().anyMatch(StepNeeds::isOfAnyClient),
                 steps.stream().anyMatch(StepNeeds::hasLanes),
-                steps.stream().allMatch(StepNeeds::suitsGrid));
+                String.join(
+                        " ",
+                        step.narration(),
+                        step.question() == null ? "" : step.question().text(),
+                        step.explanation()),
+                outlook);
     }
 
     /// A challenge keeps all topics and clients, because each of them may explain its result.
@@ -64,32 +76,47 @@ public record StepNeeds(
                 lesson.chapters().getFirst().steps().stream().anyMatch(StepNeeds::hasLanes)
                         || lesson.referencesOfResults().stream()
                                 .anyMatch(each -> each.sign() == Sign.ANSWER);
+        String settings =
+                Stream.ofNullable(lesson.challenge())
+                        .flatMap(it -> it.mayChange().stream())
+                        .map(ChangeableSetting::setting)
+                        .collect(Collectors.joining(" "));
         return new StepNeeds(
-                List.of(),
-                Set.of(),
-                Set.of(),
-                true,
-                hasLanes,
-                lesson.chapters().getFirst().steps().stream().allMatch(StepNeeds::suitsGrid)
-                        && lesson.referencesOfResults().stream().allMatch(GridStage::shows));
+                List.of(), Set.of(), Set.of(), true, hasLanes, settings, Outlook.of(lesson, 0));
     }
 
-    /// These needs of a last step, with those of what the student tries after it.
-    public StepNeeds with(Trial trial) {
-        Set<Subject> more = new HashSet<>(now);
+    /// The needs of the last step, with those of what the student tries after it.
+    public static StepNeeds ofTrial(Lesson lesson) {
+        StepNeeds last =
+                of(
+                        lesson,
+                        lesson.chapters().size() - 1,
+                        lesson.chapters().getLast().steps().size() - 1);
+        Trial trial = lesson.trial();
+        Set<Subject> more = new HashSet<>(last.now);
         trial.references().forEach(each -> more.addAll(each.subjects()));
         trial.controls().stream()
                 .flatMap(control -> control.actions().stream())
                 .forEach(action -> more.addAll(things(action)));
-        boolean namesAnswer =
-                trial.references().stream().anyMatch(each -> each.sign() == Sign.ANSWER);
         return new StepNeeds(
-                earlier,
+                last.earlier,
                 more,
-                later,
-                showsClosed,
-                hasLanes || namesAnswer,
-                suitsGrid && trial.references().stream().allMatch(GridStage::shows));
+                last.later,
+                last.showsClosed,
+                last.hasLanes,
+                last.texts
+                        + " "
+                        + trial.controls().stream()
+                                .map(Control::button)
+                                .collect(Collectors.joining(" ")),
+                last.outlook);
+    }
+
+    /// The things of all steps of its chapter.
+    Set<Subject> ofChapter() {
+        return Stream.concat(earlier.stream(), Stream.of(now, later))
+                .flatMap(Set::stream)
+                .collect(Collectors.toSet());
     }
 
     private static boolean isOfAnyClient(Reference reference) {
@@ -112,14 +139,7 @@ public record StepNeeds(
                         things.add(thing);
                     }
                 });
-        if (step.question() instanceof Question.OfChoice question) {
-            question.choices().stream()
-                    .flatMap(choice -> Stream.ofNullable(choice.place()))
-                    .flatMap(place -> Stream.ofNullable(place.spot()))
-                    .forEach(spot -> things.add(spot.thing()));
-        } else if (step.question() instanceof Question.OfNumber question) {
-            question.offsets().forEach(spot -> things.add(spot.thing()));
-        }
+        spots(step).forEach(spot -> things.add(spot.thing()));
         // A step may stop clients and delete topics only to make room. Otherwise it names them.
         step.actions().stream()
                 .filter(each ->
@@ -183,20 +203,16 @@ public record StepNeeds(
         return Stream.concat(client(name).stream(), topics.map(Subject.OfTopic::new)).toList();
     }
 
-    private static boolean suitsGrid(Step step) {
-        boolean asksForOffset =
-                switch (step.question()) {
-                    case Question.OfNumber question -> !question.offsets().isEmpty();
-                    case Question.OfChoice question ->
-                            question.choices().stream()
-                                    .flatMap(choice -> Stream.ofNullable(choice.place()))
-                                    .flatMap(place -> Stream.ofNullable(place.spot()))
-                                    .anyMatch(Spot::isOffset);
-                    case null, default -> false;
-                };
-        return !asksForOffset
-                && !hasLanes(step)
-                && step.guidance().references().stream().allMatch(GridStage::shows);
+    /// The places that answer the question of a step.
+    static Stream<Spot> spots(Step step) {
+        return switch (step.question()) {
+            case Question.OfNumber question -> question.offsets().stream();
+            case Question.OfChoice question ->
+                    question.choices().stream()
+                            .flatMap(choice -> Stream.ofNullable(choice.place()))
+                            .flatMap(place -> Stream.ofNullable(place.spot()));
+            case null, default -> Stream.empty();
+        };
     }
 
     private static boolean hasLanes(Step step) {

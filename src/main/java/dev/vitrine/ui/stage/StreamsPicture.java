@@ -226,7 +226,7 @@ final class StreamsPicture {
         Tint edge = Tint.of(isRunning() ? Ink.CARD_BORDER : Ink.FAINT);
         drawing.add(new Shape.Plate(box, ClientCard.RADIUS, CARD, edge, 1.5, dash));
         Ink ink = ClientColours.ink(client);
-        String name = TurnControl.nameOf(program.name());
+        String name = program.name();
         drawing.sign(
                 "client-" + program.name(),
                 name,

@@ -6,9 +6,12 @@ import dev.vitrine.lesson.Sign;
 import dev.vitrine.projection.snapshot.Snapshot.Consumed;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.run.RecordRow;
+import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.log.RecordText;
+import dev.vitrine.ui.sign.Note;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.workload.ReceivedRecord;
 
@@ -22,17 +25,18 @@ import java.util.Map;
 import java.util.Set;
 
 /// The table that a consumer has made of its records: the last value that it read for each key. A
-/// tombstone removes its key. The note marks a key that the consumer has, but the logs do not.
+/// tombstone removes its key. A key that the consumer has and the logs lack is named below the
+/// card, because the consumer does not know that.
 record TableNote(NoteOnCard note, StageClient consumer, RecordContents contents) {
     /// With more records, read or stored, the table would not be complete.
     private static final int RECORDS_MAX = 64;
 
     private static final int KEYS_MAX = 8;
 
-    List<CardPart> parts(ReceivedRecords source) {
+    private Map<String, String> table(ReceivedRecords source) {
         Consumed consumed = note.client().consumed();
         if (!note.isWanted(Sign.TABLE) || consumed == null || consumed.consumed() > RECORDS_MAX) {
-            return List.of();
+            return Map.of();
         }
         Map<String, String> table = new LinkedHashMap<>();
         for (ReceivedRecord record :
@@ -41,22 +45,35 @@ record TableNote(NoteOnCard note, StageClient consumer, RecordContents contents)
                 table.compute(record.key(), (_, _) -> record.content());
             }
         }
-        if (table.isEmpty() || table.size() > KEYS_MAX) {
-            return List.of();
-        }
-        Set<String> stored = storedKeys();
-        List<CardPart> lines = new ArrayList<>();
-        lines.addAll(note.words(say("its table of last values:"), TextStyle.BODY, Ink.TEXT));
-        table.forEach((key, value) -> {
-            boolean isGone = stored != null && !stored.contains(key);
-            Ink ink = isGone ? Ink.DANGER_TEXT : Ink.TEXT;
-            lines.add(CardPart.Line.of(key + ": " + value, TextStyle.TITLE, ink));
-            if (isGone) {
-                lines.addAll(
-                        note.words(say("wrong: the log has no %s", key), TextStyle.STRONG, ink));
-            }
-        });
-        return note.of(Sign.TABLE, ClientColours.ink(consumer), lines);
+        return table.size() > KEYS_MAX ? Map.of() : table;
+    }
+
+    List<CardPart> parts(ReceivedRecords source) {
+        Map<String, String> table = table(source);
+        List<CardPart> lines =
+                new ArrayList<>(
+                        note.words(say("its table of last values:"), TextStyle.BODY, Ink.TEXT));
+        table.forEach((key, value) ->
+                lines.add(CardPart.Line.of(key + ": " + value, TextStyle.TITLE, Ink.TEXT)));
+        return table.isEmpty()
+                ? List.of()
+                : note.of(Sign.TABLE, ClientColours.ink(consumer), lines);
+    }
+
+    List<Note> wrongKeys(ReceivedRecords source) {
+        Map<String, String> table = table(source);
+        Set<String> stored = table.isEmpty() ? null : storedKeys();
+        SignMeaning meaning =
+                SignMeaning.of(Sign.TABLE, Ink.WARNING_TEXT, new Subject.OfClient(consumer.name()));
+        return table.keySet().stream()
+                .filter(key -> stored != null && !stored.contains(key))
+                .map(key ->
+                        Note.of(
+                                "wrong-" + consumer.name() + "-" + key,
+                                Note.Look.FILLED_PILL,
+                                meaning,
+                                say("wrong: the log has no %s", key)))
+                .toList();
     }
 
     /// The keys in the logs of its topics; null while a record is unknown.

@@ -3,8 +3,8 @@ package dev.vitrine.ui.stage;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.fault.Fault;
-import dev.vitrine.fault.FaultSyntaxException;
 import dev.vitrine.lesson.Action;
+import dev.vitrine.lesson.Lesson;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingAction;
 import dev.vitrine.ui.draw.DrawingAction.Verb;
@@ -16,8 +16,6 @@ import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 import dev.vitrine.workload.NewOffsets;
 import dev.vitrine.workload.NewOffsets.Position;
-
-import org.jspecify.annotations.Nullable;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,32 +32,12 @@ final class TurnButtons {
 
     private TurnButtons() {}
 
-    /// The button on a broker's card that does an action; null if it has none for it.
-    static @Nullable Verb verb(Action action, int node) {
-        return switch (fault(action)) {
-            case Fault.Kill(int killed, boolean powerLoss) when killed == node && !powerLoss ->
-                    Verb.KILL;
-            case Fault.Restart(int started) when started == node -> Verb.RESTART;
-            case null, default -> null;
-        };
-    }
-
-    static @Nullable Fault fault(Action action) {
-        if (action instanceof Action.Break(var template)) {
-            try {
-                return template.fault();
-            } catch (FaultSyntaxException e) {
-                // Its brokers are not known yet.
-                return null;
-            }
-        }
-        return null;
-    }
-
     /// Without buttons the line names the topics that are left out.
     static void draw(DrawingBuilder drawing, StageContent content, Box place) {
         if (!areDrawn(content)) {
-            content.leftOut().draw(drawing, place);
+            if (content.picture() != Lesson.Picture.TOPICS) {
+                content.leftOut().draw(drawing, place);
+            }
             return;
         }
         List<Action> turn = content.options().turn();
@@ -73,7 +51,7 @@ final class TurnButtons {
             }
         }
         for (TurnControl control : ofConsumers(content)) {
-            String name = TurnControl.nameOf(control.client());
+            String name = control.client();
             String text =
                     content.snapshot().client(control.client()) == null
                             ? control.words()
@@ -94,10 +72,13 @@ final class TurnButtons {
                 || !ofConsumers(content).isEmpty();
     }
 
-    /// In the grid a consumer's card has no room for a button.
+    /// In the grid a consumer's card has no room for a button, and among topics and programs no
+    /// card has.
     private static List<TurnControl> ofConsumers(StageContent content) {
         return TurnControl.of(content.options(), content.snapshot()).stream()
-                .filter(control -> content.isGrid() && !control.produces())
+                .filter(control ->
+                        content.picture() == Lesson.Picture.TOPICS
+                                || (content.isGrid() && !control.produces()))
                 .toList();
     }
 
@@ -122,7 +103,9 @@ final class TurnButtons {
                     Action.Command _,
                     Action.Time _,
                     Action.Break _ ->
-                    content.nodes().stream().allMatch(node -> verb(action, node.id()) == null);
+                    content.picture() == Lesson.Picture.TOPICS
+                            || content.nodes().stream()
+                                    .allMatch(node -> TurnControl.verb(action, node.id()) == null);
         };
     }
 
@@ -138,10 +121,11 @@ final class TurnButtons {
                     say("Set %s to %s", setting, value);
             case Action.Configure(var _, String setting, var _) ->
                     say("Set %s to its default", setting);
-            case Action.Break _ when fault(action) instanceof Fault.Stop(int node) ->
+            case Action.Break _ when TurnControl.fault(action) instanceof Fault.Stop(int node) ->
                     say("Stop broker %s cleanly", node);
             case Action.Break _
-                    when fault(action) instanceof Fault.Fail fail && fail.times() != 0 ->
+                    when TurnControl.fault(action) instanceof Fault.Fail fail
+                            && fail.times() != 0 ->
                     say("Inject %s", fail.error());
             case Action.SetUser(String user, boolean exists) ->
                     say(exists ? "Create user %s" : "Delete user %s", user);

@@ -3,6 +3,8 @@ package dev.vitrine.ui.stage;
 import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.fault.Fault;
+import dev.vitrine.fault.FaultSyntaxException;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
@@ -17,7 +19,6 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 
 /// A control of the student's turn that belongs to a client.
 ///
@@ -91,7 +92,7 @@ record TurnControl(
         if (known != null && known.isHere()) {
             return null;
         }
-        String words = known == null ? "+ " + say("Start %s", nameOf(client)) : say("Open again");
+        String words = known == null ? "+ " + say("Start %s", client) : say("Open again");
         return new TurnControl(index, client, produces, words, Pulsing.Effect.STARTS);
     }
 
@@ -121,11 +122,6 @@ record TurnControl(
                 NumberFormats.grouped(send.records()), RecordNoun.of(topic, send.records()));
     }
 
-    /// A client's name as a card shows it: `kitchen` is `Kitchen`.
-    static String nameOf(String client) {
-        return client.substring(0, 1).toUpperCase(Locale.ROOT) + client.substring(1);
-    }
-
     /// Adds the element that makes a place a button.
     void place(DrawingBuilder drawing, Box box) {
         DrawingAction action = new DrawingAction(DrawingAction.Verb.TURN, index);
@@ -135,10 +131,32 @@ record TurnControl(
                         DrawnElement.Role.BUTTON,
                         words,
                         effect.name(),
-                        say("Your turn: %s", words + " (" + nameOf(client) + ")"),
+                        say("Your turn: %s", words + " (" + client + ")"),
                         box,
                         null,
                         action,
                         effect));
+    }
+
+    /// The button on a broker's card that does an action; null if it has none for it.
+    static DrawingAction.@Nullable Verb verb(Action action, int node) {
+        return switch (fault(action)) {
+            case Fault.Kill(int killed, boolean powerLoss) when killed == node && !powerLoss ->
+                    DrawingAction.Verb.KILL;
+            case Fault.Restart(int started) when started == node -> DrawingAction.Verb.RESTART;
+            case null, default -> null;
+        };
+    }
+
+    static @Nullable Fault fault(Action action) {
+        if (action instanceof Action.Break(var template)) {
+            try {
+                return template.fault();
+            } catch (FaultSyntaxException e) {
+                // Its brokers are not known yet.
+                return null;
+            }
+        }
+        return null;
     }
 }

@@ -2,11 +2,8 @@ package dev.vitrine.ui.stage;
 
 import static dev.vitrine.text.Texts.say;
 
-import dev.vitrine.event.TopicPartition;
 import dev.vitrine.lesson.Sign;
-import dev.vitrine.lesson.Term;
 import dev.vitrine.projection.snapshot.Snapshot;
-import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
@@ -18,9 +15,8 @@ import dev.vitrine.ui.theme.Tint;
 
 import java.util.List;
 
-/// Draws the changes that wait while the controllers have no majority: a new topic, a new leader,
-/// and a smaller ISR.
-record WaitingChanges(CardWords words) {
+/// Draws a request for a new topic that waits while the controllers have no majority.
+final class WaitingChanges {
     private static final Ink INK = Ink.DANGER_TEXT;
     private static final double RADIUS = 9;
     private static final double PADDING = 8;
@@ -33,63 +29,7 @@ record WaitingChanges(CardWords words) {
     private static final double BAR_WIDTH = 6;
     private static final double BAR_HEIGHT = 26;
 
-    private static boolean areShown(StageContent content) {
-        return content.options().explains(Term.QUORUM) && Majority.of(content.snapshot()).isLost();
-    }
-
-    void draw() {
-        StageContent content = words.content();
-        if (!areShown(content)) {
-            return;
-        }
-        for (PartitionView partition : content.partitions()) {
-            if (partition.isOffline()) {
-                continue;
-            }
-            List<Integer> down =
-                    partition.isr().stream().filter(node -> !content.isUp(node)).toList();
-            if (!content.isUp(partition.leader())) {
-                write(
-                        partition,
-                        say("no majority: %s gets no new leader", partition.id()),
-                        say("no new leader"));
-            } else if (!down.isEmpty() && partition.logEnd() > partition.highWatermark()) {
-                int node = down.getFirst();
-                write(
-                        partition,
-                        say("%s waits for broker %s: still “in sync”", partition.id(), node),
-                        say("waits for broker %s", node));
-            } else if (down.isEmpty() && !new Replication(content, partition).hasTooFew()) {
-                goesOn(partition);
-            }
-        }
-    }
-
-    /// Says that a partition needs no change, if a text refers to that.
-    private void goesOn(PartitionView partition) {
-        TopicPartition id = partition.id();
-        Subject replica = new Subject.OfReplica(id.topic(), id.partition(), partition.leader());
-        SignMeaning meaning = SignMeaning.of(Sign.WITHOUT_CONTROLLER, Ink.GOOD_TEXT, replica);
-        if (words.content().options().refersTo(meaning)) {
-            words.atRow(
-                    partition.leader(),
-                    id,
-                    new CardWords.Pill(
-                            "goes-on-" + id,
-                            meaning,
-                            true,
-                            say("stores new records without a controller"),
-                            say("still stores")));
-        }
-    }
-
-    private void write(PartitionView partition, String... forms) {
-        TopicPartition id = partition.id();
-        Subject replica = new Subject.OfReplica(id.topic(), id.partition(), partition.leader());
-        SignMeaning meaning = SignMeaning.of(Sign.WAITING_CHANGE, INK, replica);
-        words.atRow(
-                partition.leader(), id, new CardWords.Pill("waiting-" + id, meaning, true, forms));
-    }
+    private WaitingChanges() {}
 
     /// The newest request for a topic, with a barrier between it and the controllers.
     ///
@@ -100,7 +40,7 @@ record WaitingChanges(CardWords words) {
                 snapshot.diagnostics().topicCreation().requested().stream()
                         .filter(topic -> snapshot.topic(topic) == null)
                         .toList();
-        if (topics.isEmpty() || !areShown(content) || room.width() <= WAY) {
+        if (topics.isEmpty() || !content.lacksMajority() || room.width() <= WAY) {
             return;
         }
         double y = Math.round(room.centreY());

@@ -59,7 +59,7 @@ public final class LessonStage implements LessonTranscript.Stage {
     private List<Action> actions = List.of();
     private List<Reference> references = List.of();
 
-    /// Null for a step without references.
+    /// Null before the first step.
     private @Nullable StepNeeds needs;
 
     /// @param feed has all events of the player's cluster
@@ -92,7 +92,7 @@ public final class LessonStage implements LessonTranscript.Stage {
         guidance = step.guidance();
         actions = step.actions();
         references = List.of();
-        needs = guidance.references().isEmpty() ? null : needsAt(number);
+        needs = needsAt(number);
         if (terms != null) {
             terms.addAll(step.guidance().introduces());
         }
@@ -103,9 +103,7 @@ public final class LessonStage implements LessonTranscript.Stage {
             return StepNeeds.ofChallenge(lesson);
         }
         String[] parts = number.split("\\.");
-        return StepNeeds.of(
-                lesson.chapters().get(Integer.parseInt(parts[0]) - 1),
-                Integer.parseInt(parts[1]) - 1);
+        return StepNeeds.of(lesson, Integer.parseInt(parts[0]) - 1, Integer.parseInt(parts[1]) - 1);
     }
 
     /// What the texts of the step refer to. Some signs are drawn only for a reference.

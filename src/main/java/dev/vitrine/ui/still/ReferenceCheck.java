@@ -105,7 +105,8 @@ public final class ReferenceCheck extends StillLesson {
         StageMeasure now = new StageMeasure(HeadlessDrawing.of(() -> window.stage().drawing()));
         String moment = "In step %s %s, ".formatted(name, where);
         now.faults().forEach(fault -> findings.crowded(moment + fault + "."));
-        if (before != null) {
+        // The controls can add any number of records.
+        if (before != null && !name.equals(TRIED)) {
             now.jumpSince(before).ifPresent(jump -> findings.jumped(moment + jump + "."));
         }
         if (!isProjector) {

@@ -8,13 +8,11 @@ import dev.vitrine.ui.draw.LayoutFaults;
 import dev.vitrine.ui.draw.Shape;
 
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.IntStream;
 
 /// Measures how calm a picture of the stage is. Each fault is a clause for the author of a lesson.
@@ -30,9 +28,6 @@ public final class StageMeasure {
     private static final double STEP_MIN = 3;
 
     private static final int WIRE_POINTS = 60;
-
-    private static final Set<Role> CARDS =
-            EnumSet.of(Role.BROKER, Role.REPLICA, Role.GROUP, Role.CLIENT, Role.MEMBER);
 
     private final Drawing drawing;
     private final List<Shape> shapes;
@@ -135,31 +130,44 @@ public final class StageMeasure {
         };
     }
 
-    /// A broker or a log that has another place than before, although no card or row has come or
-    /// gone.
+    /// A broker or a log that has another place than before, or cells that have another size,
+    /// although no broker or log has come or gone.
     public Optional<String> jumpSince(StageMeasure before) {
-        Map<String, DrawnElement> was = before.cards();
-        Map<String, DrawnElement> is = cards();
+        Map<String, Box> was = before.places();
+        Map<String, Box> is = places();
         if (!was.keySet().equals(is.keySet())) {
             return Optional.empty();
         }
-        for (DrawnElement now : is.values()) {
-            Box from = Objects.requireNonNull(was.get(now.id())).bounds();
-            double way = Math.hypot(now.bounds().x() - from.x(), now.bounds().y() - from.y());
-            if (way >= STEP_MIN && (now.role() == Role.BROKER || now.role() == Role.REPLICA)) {
+        for (Map.Entry<String, Box> now : is.entrySet()) {
+            Box from = Objects.requireNonNull(was.get(now.getKey()));
+            double way = Math.hypot(now.getValue().x() - from.x(), now.getValue().y() - from.y());
+            if (way >= STEP_MIN) {
                 return Optional.of(
                         "%s has moved by %d pixels without a cause"
-                                .formatted(now.id(), Math.round(way)));
+                                .formatted(now.getKey(), Math.round(way)));
             }
         }
-        return Optional.empty();
+        return cellWidth()
+                .flatMap(now ->
+                        before.cellWidth()
+                                .filter(width -> Math.abs(width - now) >= STEP_MIN)
+                                .map(width ->
+                                        "the cells have changed their width from %d to %d pixels"
+                                                .formatted(Math.round(width), Math.round(now))));
     }
 
-    private Map<String, DrawnElement> cards() {
-        Map<String, DrawnElement> cards = new LinkedHashMap<>();
+    private Optional<Double> cellWidth() {
+        return drawing.elements().stream()
+                .filter(each -> each.role() == Role.RECORD)
+                .map(each -> each.bounds().width())
+                .max(Double::compare);
+    }
+
+    private Map<String, Box> places() {
+        Map<String, Box> places = new LinkedHashMap<>();
         drawing.elements().stream()
-                .filter(each -> CARDS.contains(each.role()))
-                .forEach(each -> cards.put(each.id(), each));
-        return cards;
+                .filter(each -> each.role() == Role.BROKER || each.role() == Role.REPLICA)
+                .forEach(each -> places.put(each.id(), each.bounds()));
+        return places;
     }
 }

@@ -169,7 +169,7 @@ final class SameClientIdTest extends EventsByHand {
                 .returns("all", OutsideClient::acks);
         assertThat(outside(SECOND).read()).isEqualTo(2);
         assertThat(projector.snapshot().messages().getLast().from()).isEqualTo(SECOND);
-        assertThat(ClientNames.endOf(SECOND)).isEqualTo(LinkEnd.ofClient(ID));
+        assertThat(NumberedName.endOf(SECOND)).isEqualTo(LinkEnd.ofClient(ID));
     }
 
     @Test

@@ -313,6 +313,6 @@ class ClientsOnTheStageTest {
         options = new StageOptions(false, EnumSet.of(Term.RECORD), List.of());
 
         assertThat(texts(draw(HEIGHT), "client-shop"))
-                .containsExactly("Shop", "sends orders", "3 sent, 3 stored");
+                .containsExactly("shop", "sends orders", "3 sent, 3 stored");
     }
 }

@@ -253,7 +253,7 @@ final class ClusterSignsTest {
         script.end(1, Event.Ending.KILLED);
         script.partition("orders", 0, List.of(2), 2);
 
-        assertThat(signs(Sign.REPLICA_LIST).getLast())
+        assertThat(signs(Sign.REPLICA_LIST).getFirst())
                 .contains(
                         "1. Broker 1: down", "2. Broker 2: leader", "The next in the list leads.");
     }
@@ -271,7 +271,7 @@ final class ClusterSignsTest {
         referTo(Sign.ADDRESSES);
         script.producer("kiosk", "orders", Map.of("bootstrap.servers", "127.0.0.1:" + (PORT + 3)));
         script.emit(new Event.BrokerRegistered(4, script.nowMs(), 1, 7, "127.0.0.1", 1, "cellar"));
-        assertThat(signs(Sign.BOOTSTRAP_SERVER)).containsExactly("bootstrap server of Kiosk");
+        assertThat(signs(Sign.BOOTSTRAP_SERVER)).containsExactly("bootstrap server of kiosk");
         assertThat(signs(Sign.ADVERTISED_ADDRESS))
                 .singleElement()
                 .asString()

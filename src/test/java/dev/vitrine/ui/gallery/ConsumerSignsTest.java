@@ -245,8 +245,7 @@ class ConsumerSignsTest {
         annReads(Map.of("failsOn", "???", "deadLetterTopic", "unreadable"), 0);
         send("orders", 0, 0, "Ann", "??? 1");
         send("orders", 0, 1, "Ben", "??? 2");
-        assertThat(texts(Sign.DEAD_LETTER))
-                .containsExactly("dead-letter topic: copies of what Ann cannot process");
+        assertThat(texts(Sign.DEAD_LETTER)).containsExactly("copies of what ann cannot process");
 
         send("unreadable", 0, 0, "Ben", "??? 2");
 
@@ -296,18 +295,21 @@ class ConsumerSignsTest {
         annReads(Map.of(), 0, 1);
         send("orders", 0, 0, "Ann", "soup");
         send("orders", 1, 0, "Ann", "cake");
-        assertThat(texts(Sign.MOVED)).containsExactly("key moved");
-        assertThat(texts(Sign.KEY_ORDER)).containsExactly("older", "newer");
+        assertThat(texts(Sign.MOVED)).containsExactly("this key was in orders-0");
+        assertThat(texts(Sign.KEY_ORDER))
+                .containsExactly("Ann's older one: ann gets it", "Ann's newer one: ann gets it");
 
         reads(1, 2, false);
         assertThat(texts(Sign.KEY_ORDER))
-                .containsExactly("older: still waits", "newer: read first");
+                .containsExactly("Ann's older one: still waits", "Ann's newer one: read first");
 
         reads(0, 1, true);
-        assertThat(texts(Sign.KEY_ORDER)).containsExactly("older: read later", "newer: read first");
+        assertThat(texts(Sign.KEY_ORDER))
+                .containsExactly(
+                        "Ann's older one: read after the newer one", "Ann's newer one: read first");
 
         reads(0, 1, false);
-        assertThat(texts(Sign.KEY_ORDER)).containsExactly("older", "newer");
+        assertThat(texts(Sign.KEY_ORDER)).containsExactly("Ann's older one", "Ann's newer one");
     }
 
     @Test
@@ -322,14 +324,14 @@ class ConsumerSignsTest {
         List<Reference> both = List.of(firstRecordOf(0), firstRecordOf(1));
         reads(1, 2, false, 0);
         assertThat(texts(Sign.KEY_ORDER, both))
-                .containsExactly("older: still waits", "newer: read first");
+                .containsExactly("sent earlier: still waits", "sent last: read first");
 
         reads(0, 1, false, 1);
         assertThat(texts(Sign.KEY_ORDER, both))
-                .containsExactly("older: read later", "newer: read first");
+                .containsExactly("sent earlier: read after the newer one", "sent last: read first");
 
         reads(1, 2, false, 2);
-        assertThat(texts(Sign.KEY_ORDER, both)).containsExactly("older", "newer");
+        assertThat(texts(Sign.KEY_ORDER, both)).containsExactly("sent earlier", "sent last");
     }
 
     private static Reference firstRecordOf(int partition) {
@@ -375,8 +377,10 @@ class ConsumerSignsTest {
         received.add(new ReceivedRecord(2, 1, "rice", "7 €", false));
         received.add(new ReceivedRecord(3, 2, "tea", "3 €", false));
         script.consumed("ann", 3);
-        assertThat(texts(Sign.TABLE).getFirst())
-                .endsWith("tea: 3 € rice: 7 € wrong: the log has no rice");
+        assertThat(texts(Sign.TABLE))
+                .containsExactly(
+                        "its table of last values: tea: 3 € rice: 7 €",
+                        "wrong: the log has no rice");
 
         received.add(new ReceivedRecord(4, 3, "rice", null, false));
 
@@ -405,7 +409,7 @@ class ConsumerSignsTest {
         contents = new CannedRecords().reads("kitchen", "ben", 4).reads("kitchen", "ann", 1);
 
         assertThat(texts(Sign.CONTINUED))
-                .containsExactly("done twice: first by Ben, then too late by Ann");
+                .containsExactly("done twice: first by ben, then too late by ann");
         assertThat(texts(Sign.POSITION)).containsExactly("kitchen reads next: 4");
     }
 
@@ -422,7 +426,7 @@ class ConsumerSignsTest {
                         new GroupPosition.Read("ann", 2, new RecordId("shop", 3)));
         records.positions.put(new TopicPartition("orders", 0), new GroupPosition(reads, 0));
 
-        assertThat(texts(Sign.CONTINUED)).containsExactly("Ann took over at 1");
+        assertThat(texts(Sign.CONTINUED)).containsExactly("ann took over at 1");
     }
 
     @Test
@@ -435,7 +439,7 @@ class ConsumerSignsTest {
         joins("tom", "stove");
         kitchen("Stable", 1, member("tom", 0));
 
-        assertThat(texts(Sign.SAME_PLACE)).containsExactly("same name: it took the place of Ann");
+        assertThat(texts(Sign.SAME_PLACE)).containsExactly("same name: it took the place of ann");
     }
 
     @Test
@@ -449,9 +453,9 @@ class ConsumerSignsTest {
         annAndBenShare();
 
         assertThat(texts(Sign.NOBODY_READS, Sign.READERS)).hasSize(2);
-        assertThat(texts(Sign.READERS)).containsExactly("Ann", "Ann", "Ann", "Ben");
+        assertThat(texts(Sign.READERS)).containsExactly("ann", "ann", "ann", "ben");
         assertThat(texts(Sign.GAVE_UP, Sign.READERS))
-                .containsExactly("Ann gave up 2, and got 1 back");
+                .containsExactly("ann gave up 2, and got 1 back");
     }
 
     @Test
@@ -464,8 +468,8 @@ class ConsumerSignsTest {
         reports("ann", RebalanceStep.REVOKED, 1);
         annAndBenShare();
 
-        assertThat(texts(Sign.READERS)).containsExactly("Ann", "Ann", "Ben");
-        assertThat(texts(Sign.GAVE_UP, Sign.READERS)).containsExactly("Ann read on");
-        assertThat(texts(Sign.NEW_MEMBER, Sign.READERS)).containsExactly("Ben (new) had to wait");
+        assertThat(texts(Sign.READERS)).containsExactly("ann", "ann", "ben");
+        assertThat(texts(Sign.GAVE_UP, Sign.READERS)).containsExactly("ann read on");
+        assertThat(texts(Sign.NEW_MEMBER, Sign.READERS)).containsExactly("ben (new) had to wait");
     }
 }

@@ -111,18 +111,20 @@ final class DeletedRecordsTest {
                         "cut-orders-0@1-19 LOST");
         assertThat(element(drawing, "deleted-orders-0@1").text())
                 .isEqualTo("deleted: the new leader never had them");
-        assertThat(element(drawing, "lost-15-orders-0@1").text()).isEqualTo("lost");
-        assertThat(element(drawing, "client-kiosk").tip()).contains("5 stored", "5 lost");
+        assertThat(element(drawing, "lost-15-orders-0@1").text()).isEqualTo("5 lost");
+        assertThat(element(drawing, "client-kiosk").tip()).endsWith("5 stored");
+        assertThat(drawing.elements()).extracting(DrawnElement::id).contains("lost-kiosk");
     }
 
     @Test
-    void lostRecordsStayBesideALogThatHasGrownPastThem() {
+    void lostRecordsStayAtTheirOffsetsInALogThatHasGrownPastThem() {
         replaceFiveRecords();
         loseFiveRecords();
         List.of(3, 1, 2).forEach(node -> script.append(node, "orders", 0, 15, 22, 2));
         Drawing drawing = draw(ZoomLevel.RECORDS);
-        Box last = element(drawing, "cell-orders-0@1-22").bounds();
-        assertThat(marks(drawing)).hasSize(5).allMatch(mark -> mark.bounds().x() > last.right());
+        Box first = element(drawing, "cell-orders-0@1-15").bounds();
+        assertThat(marks(drawing)).hasSize(5).allMatch(mark -> mark.bounds().y() > first.bottom());
+        assertThat(marks(drawing).getFirst().bounds().x()).isEqualTo(first.x());
     }
 
     @Test

@@ -1,11 +1,13 @@
 package dev.vitrine.ui.gallery;
 
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.Lesson;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.DrawingSource;
 import dev.vitrine.ui.draw.Picture;
 import dev.vitrine.ui.grid.ZoomLevel;
+import dev.vitrine.ui.stage.Outlook;
 import dev.vitrine.ui.stage.StageLayout;
 import dev.vitrine.ui.stage.StepNeeds;
 import dev.vitrine.ui.theme.Theme;
@@ -47,9 +49,16 @@ public record Exhibit(
                 source, name, words, script.snapshot(), script.nowMs(), selection, width, height);
     }
 
-    /// The needs of a step that refers to a sign which only the brokers' cards have.
+    /// The needs of a step in a chapter that asks for the brokers' cards.
     public static final StepNeeds NEEDS_CARDS =
-            new StepNeeds(List.of(), Set.of(), Set.of(), true, false, false);
+            new StepNeeds(
+                    List.of(),
+                    Set.of(),
+                    Set.of(),
+                    true,
+                    false,
+                    "",
+                    Outlook.of(Lesson.Picture.CARDS));
 
     /// A stage on which the user has opened the row of `orders-0`.
     ///

@@ -99,10 +99,10 @@ final class FailoverSignsTest {
     @Test
     void framesAppearOnlyWhileATextRefersToThem() {
         assertThat(signs(Sign.COMMITTED_RECORDS))
-                .containsExactly("committed-records-orders-0@1 0..3");
+                .containsExactly("committed-records-orders-0@1-0 0..3");
         assertThat(signs(Sign.UNCOMMITTED_RECORDS))
-                .containsExactly("uncommitted-records-orders-0@1 4..5");
-        assertThat(signs(Sign.ONLY_COPY)).containsExactly("only-copy-orders-0@1 4..5");
+                .containsExactly("uncommitted-records-orders-0@1-4 4..5");
+        assertThat(signs(Sign.ONLY_COPY)).containsExactly("only-copy-orders-0@1-4 4..5");
 
         isNamed = false;
         assertThat(signs(Sign.ONLY_COPY)).isEmpty();
@@ -115,8 +115,9 @@ final class FailoverSignsTest {
         List.of(2, 3).forEach(node -> script.append(node, "orders", 0, 4, 6, 1));
         terms.add(Term.LEADER_EPOCH);
 
-        assertThat(signs(Sign.ONLY_COPY)).containsExactly("only-copy-orders-0@1 4..5");
-        assertThat(signs(Sign.LEADER_EPOCH)).containsExactly("leader-epoch-2 leads with epoch 1");
+        assertThat(signs(Sign.ONLY_COPY)).containsExactly("only-copy-orders-0@1-4 4..5");
+        assertThat(signs(Sign.LEADER_EPOCH))
+                .containsExactly("leader-epoch-orders-0@2 leads with epoch 1");
         assertThat(signs(Sign.EPOCH_RECORDS))
                 .contains(
                         "epoch-0-orders-0@1 0..5",
@@ -132,7 +133,7 @@ final class FailoverSignsTest {
         assertThat(signs(Sign.CAUGHT_UP)).isEmpty();
 
         script.partition("orders", 0, List.of(1, 2, 3), 1);
-        assertThat(signs(Sign.CAUGHT_UP)).containsExactly("caught-up-orders-0@3 4..5");
+        assertThat(signs(Sign.CAUGHT_UP)).containsExactly("caught-up-orders-0@3-4 4..5");
     }
 
     @Test
@@ -160,7 +161,7 @@ final class FailoverSignsTest {
                         "no-leader-orders-0 no leader: waiting for broker 1, the last in sync");
         assertThat(elements(Sign.MAY_NOT_LEAD))
                 .extracting(DrawnElement::id)
-                .containsExactly("may-not-lead-2", "may-not-lead-3");
+                .containsExactly("may-not-lead-orders-0@2", "may-not-lead-orders-0@3");
     }
 
     @Test
@@ -191,7 +192,7 @@ final class FailoverSignsTest {
         script.end(1, Event.Ending.STOPPED);
 
         assertThat(signs(Sign.HANDOVER))
-                .containsExactly("handover-2 no gap: broker 1 handed over first");
+                .containsExactly("handover-orders-0@2 no gap: broker 1 handed over first");
     }
 
     @Test
@@ -200,7 +201,7 @@ final class FailoverSignsTest {
         script.partition("orders", 0, List.of(2, 3), 2);
 
         assertThat(signs(Sign.HANDOVER))
-                .containsExactly("handover-2 no handover: nobody could write for a while");
+                .containsExactly("handover-orders-0@2 no handover: nobody could write for a while");
         isNamed = false;
         assertThat(signs(Sign.HANDOVER)).isEmpty();
     }
@@ -231,7 +232,7 @@ final class FailoverSignsTest {
         assertThat(signs(Sign.EMPTY_DISK))
                 .containsExactly("empty-disk-orders-0@1 empty disk: its records are gone");
         assertThat(signs(Sign.UNCLEAN_LEADER))
-                .containsExactly("unclean-leader-2 elected although not in sync");
+                .containsExactly("unclean-leader-orders-0@2 elected although not in sync");
         assertThat(signs(Sign.LOST)).contains("lost-places-orders-0@2 4..5");
     }
 

@@ -153,7 +153,7 @@ class GridSignsTest {
     void theTurnAtAConsumerHasAButtonBelowTheGrid() {
         turn.add(new Action.CrashClient("ben"));
 
-        assertThat(element("turn-0").text()).isEqualTo("Ben: Pull the plug");
+        assertThat(element("turn-0").text()).isEqualTo("ben: Pull the plug");
     }
 
     @Test

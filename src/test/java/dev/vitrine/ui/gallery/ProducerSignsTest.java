@@ -268,7 +268,7 @@ final class ProducerSignsTest {
         send(5, 1, 1, 0);
 
         Drawing drawing = draw();
-        assertThat(texts(Sign.BATCH, drawing)).containsExactly("one batch of 1", "one batch of 3");
+        assertThat(texts(Sign.BATCH, drawing)).containsExactly("batch of 1", "one batch of 3");
         assertThat(texts(Sign.LINGERING, drawing)).hasSize(1);
         assertThat(card(drawing)).contains("linger.ms=8000").doesNotContain("acks");
     }
@@ -331,7 +331,8 @@ final class ProducerSignsTest {
         store(false, 4, 5);
         store(false, 2, 3);
 
-        assertThat(texts(Sign.BATCH)).hasSize(3).containsOnly("batch, no number");
+        assertThat(texts(Sign.BATCH))
+                .containsExactly("no number", "batch, no number", "batch, no number");
         assertThat(texts(Sign.OVERTAKEN))
                 .containsExactly("sent later", "sent later", "sent earlier", "sent earlier");
     }
@@ -411,7 +412,7 @@ final class ProducerSignsTest {
         script.grow("orders", 0, 1);
         transaction(new LogTransaction(7, 0, 2, true), TransactionState.COMPLETE_COMMIT);
         assertThat(texts(Sign.TRANSACTION))
-                .containsExactly("committed transaction", "has committed");
+                .containsExactly("has committed", "committed transaction");
         assertThat(texts(Sign.MARKER)).containsExactly("marker");
     }
 

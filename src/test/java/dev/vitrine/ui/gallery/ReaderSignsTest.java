@@ -231,7 +231,7 @@ class ReaderSignsTest {
     void recordsThatWereReadAgainSayHowOften() {
         records.reads("kitchen", "cook", 4).reads("kitchen", "cook", 2, 6);
 
-        assertThat(texts(Sign.TWICE)).containsExactly("×2");
+        assertThat(texts(Sign.TWICE)).containsExactly("read twice");
         assertThat(offsets(Sign.TWICE)).containsExactly(2L, 3L);
         assertThat(offsets(Sign.READ)).containsExactly(0L, 1L, 4L, 5L);
         assertThat(texts(Sign.CONTINUED)).containsExactly("went back to 2");
@@ -247,7 +247,7 @@ class ReaderSignsTest {
                 .containsExactly("Read by helper", "Read by cook");
         assertThat(draw().labels())
                 .extracting(Shape.Label::text)
-                .contains("Helper", "Cook took over at committed 4");
+                .contains("helper", "cook took over at committed 4");
     }
 
     @Test
@@ -261,7 +261,7 @@ class ReaderSignsTest {
 
         records.reads("kitchen", "cook", 4, 10);
 
-        assertThat(texts(Sign.CONTINUED)).containsExactly("Cook restarted at committed 4");
+        assertThat(texts(Sign.CONTINUED)).containsExactly("cook restarted at committed 4");
         assertThat(offsets(Sign.CONTINUED)).containsExactly(4L);
     }
 

@@ -98,7 +98,13 @@ class ReasonSignsTest {
         assertThat(signs(Sign.LATEST)).isEmpty();
 
         referTo(Sign.LATEST);
-        assertThat(offsets(Sign.LATEST)).containsExactly(new Range(1, 6));
+        assertThat(offsets(Sign.LATEST))
+                .containsExactly(
+                        new Range(1, 2),
+                        new Range(2, 3),
+                        new Range(3, 4),
+                        new Range(4, 5),
+                        new Range(5, 6));
     }
 
     @Test

@@ -188,13 +188,13 @@ class SignElementsTest {
     void lostAndTruncatedRecordsAreShown() {
         ClusterScript script = leaderDiedAhead();
         assertThat(replica(stage(ZoomLevel.LANES, script), 1).text()).contains("LOST");
-        assertThat(element(stage(ZoomLevel.ROWS, script), "lost-orders-0@1").text())
+        assertThat(element(stage(ZoomLevel.ROWS, script), "lost-10-orders-0@1").text())
                 .isEqualTo("4 lost");
         script.start(1);
         script.emit(new Event.LogTruncated(1, script.nowMs(), "orders", 0, 10, 15));
         assertThat(replica(stage(ZoomLevel.LANES, script), 1).text())
                 .isEqualTo("orders-0 F · out of sync · preferred, not leading · LOST · cut off");
-        assertThat(element(stage(ZoomLevel.ROWS, script), "lost-orders-0@1").text())
+        assertThat(element(stage(ZoomLevel.ROWS, script), "lost-10-orders-0@1").text())
                 .isEqualTo("4 lost");
         assertThat(replica(stage(ZoomLevel.LANES, script), 3).text()).isEqualTo("orders-0 F");
     }

@@ -18,10 +18,12 @@ import dev.vitrine.ui.draw.FontMeasure;
 import dev.vitrine.ui.draw.LayoutFaults;
 import dev.vitrine.ui.draw.RecordHighlight;
 import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.stage.Outlook;
 import dev.vitrine.ui.stage.StageLayout;
 import dev.vitrine.ui.stage.StageOptions;
 import dev.vitrine.ui.stage.StepNeeds;
 import dev.vitrine.ui.theme.Theme;
+import dev.vitrine.workload.ProducerPlan;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -66,7 +68,15 @@ final class StepLayoutTest {
     }
 
     private void needs(Subject... things) {
-        stage.setNeeds(new StepNeeds(List.of(), Set.of(things), Set.of(), false, false, false));
+        stage.setNeeds(
+                new StepNeeds(
+                        List.of(),
+                        Set.of(things),
+                        Set.of(),
+                        false,
+                        false,
+                        "",
+                        Outlook.of(Lesson.Picture.CARDS)));
     }
 
     private Drawing at(long frameMs) {
@@ -141,7 +151,13 @@ final class StepLayoutTest {
     void aTopicStaysBetweenTwoStepsThatNeedIt() {
         stage.setNeeds(
                 new StepNeeds(
-                        List.of(Set.of(TILL)), Set.of(ORDERS), Set.of(BILLS), false, false, false));
+                        List.of(Set.of(TILL)),
+                        Set.of(ORDERS),
+                        Set.of(BILLS),
+                        false,
+                        false,
+                        "",
+                        Outlook.of(Lesson.Picture.CARDS)));
         assertThat(ids()).contains("replica-bills-0@2");
     }
 
@@ -155,9 +171,18 @@ final class StepLayoutTest {
                         Set.of(),
                         false,
                         false,
-                        false));
+                        "",
+                        Outlook.of(Lesson.Picture.CARDS)));
         assertThat(ids()).contains("replica-bills-0@2").doesNotContain("replica-orders-0@2");
-        stage.setNeeds(new StepNeeds(List.of(), broker, Set.of(), false, false, false));
+        stage.setNeeds(
+                new StepNeeds(
+                        List.of(),
+                        broker,
+                        Set.of(),
+                        false,
+                        false,
+                        "",
+                        Outlook.of(Lesson.Picture.CARDS)));
         assertThat(ids()).contains("replica-bills-0@2", "replica-orders-0@2");
     }
 
@@ -174,7 +199,15 @@ final class StepLayoutTest {
 
     @Test
     void noCardMovesWhenALaneComes() {
-        stage.setNeeds(new StepNeeds(List.of(), Set.of(SHOP), Set.of(), false, true, false));
+        stage.setNeeds(
+                new StepNeeds(
+                        List.of(),
+                        Set.of(SHOP),
+                        Set.of(),
+                        false,
+                        true,
+                        "",
+                        Outlook.of(Lesson.Picture.CARDS)));
         Box before = box(still(), "broker-1");
         script.emit(new Event.FaultInjected(Event.OUTSIDE, script.nowMs(), "cut shop 1"));
         assertThat(ids()).contains("barrier-shop@1");
@@ -201,7 +234,8 @@ final class StepLayoutTest {
                    {"title": "Two", "steps": [{"narrate": "All [are closed](state)."}]}]}
                 """);
         Lesson lesson = new LessonLibrary(folder, LessonLibrary.ENGLISH).open(file);
-        assertThat(StepNeeds.of(lesson.chapters().getFirst(), 1))
+        StepNeeds needs = StepNeeds.of(lesson, 0, 1);
+        assertThat(needs)
                 .isEqualTo(
                         new StepNeeds(
                                 List.of(Set.of(SHOP)),
@@ -209,9 +243,24 @@ final class StepLayoutTest {
                                 Set.of(BILLS),
                                 false,
                                 true,
-                                false));
-        assertThat(StepNeeds.of(lesson.chapters().getLast(), 0))
-                .isEqualTo(new StepNeeds(List.of(), Set.of(), Set.of(), true, false, true));
+                                "Look at the orders.  ",
+                                needs.outlook()));
+        assertThat(needs.outlook().records()).isEqualTo(Map.of("bills", 1L));
+        assertThat(needs.outlook().references()).hasSize(3);
+        StepNeeds last = StepNeeds.of(lesson, 1, 0);
+        assertThat(last)
+                .isEqualTo(
+                        new StepNeeds(
+                                List.of(),
+                                Set.of(),
+                                Set.of(),
+                                true,
+                                false,
+                                "All are closed.  ",
+                                last.outlook()));
+        assertThat(last.outlook().producers())
+                .extracting(ProducerPlan::name)
+                .containsExactly("till");
     }
 
     @Test
@@ -237,8 +286,8 @@ final class StepLayoutTest {
         at(1_000);
         needs(BILLS);
         at(2_000);
-        assertThat(fading(at(2_050))).contains("Shop").doesNotContain("Till");
-        assertThat(fading(at(2_400))).contains("Till").doesNotContain("Shop");
+        assertThat(fading(at(2_050))).contains("shop").doesNotContain("till");
+        assertThat(fading(at(2_400))).contains("till").doesNotContain("shop");
     }
 
     private static List<String> fading(Drawing drawing) {

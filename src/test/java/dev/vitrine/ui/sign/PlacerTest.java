@@ -7,8 +7,9 @@ import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.SignMeaning;
-import dev.vitrine.ui.sign.Placer.Place;
+import dev.vitrine.ui.draw.TakenPlaces;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 
@@ -23,10 +24,10 @@ class PlacerTest {
     private static final SignMeaning LAG = SignMeaning.of(Sign.LAG, Ink.TEXT);
 
     private final DrawingBuilder drawing = new DrawingBuilder((text, _) -> text.length() * LETTER);
-    private final Placer placer = new Placer(drawing);
+    private final Placer placer = new Placer(drawing, new TakenPlaces(drawing));
 
     private void add(String id, boolean isNamed, String... forms) {
-        placer.add(new Note(id, List.of(forms), Note.Look.STRONG, LAG, isNamed, ""), List.of(LINE));
+        placer.add(Note.of(id, Note.Look.STRONG, LAG, forms).named(isNamed), List.of(LINE));
     }
 
     private Drawing draw() {
@@ -36,7 +37,7 @@ class PlacerTest {
 
     @Test
     void aNoteMovesPastWhatIsTakenAndGetsAShorterForm() {
-        placer.take(new Box(0, 0, 50, 18));
+        placer.taken().reserve(new Box(0, 0, 50, 18));
         add("lag", false, "3 waiting", "3");
 
         assertThat(draw().labels())
@@ -65,5 +66,26 @@ class PlacerTest {
         assertThat(drawn.elements())
                 .extracting(DrawnElement::value)
                 .containsExactly(new Dropped(LAG, Dropped.Cause.NO_ROOM));
+    }
+
+    @Test
+    void aNoteKeepsAwayFromAWireThatNobodyReported() {
+        drawing.add(new Shape.Line(10, -20, 10, 40, 2, Tint.of(Ink.TEXT)));
+        add("lag", false, "3 lag");
+        assertThat(draw().labels())
+                .singleElement()
+                .satisfies(label -> assertThat(label.box().x()).isGreaterThan(10));
+    }
+
+    @Test
+    void theBackgroundOfALineHidesTheWiresBelowIt() {
+        drawing.add(new Shape.Line(10, -20, 10, 40, 2, Tint.of(Ink.TEXT)));
+        drawing.add(
+                new Shape.Plate(
+                        new Box(-5, -5, 110, 28), 0, Tint.of(Ink.CARD), null, 0, Shape.Dash.SOLID));
+        add("lag", false, "3 lag");
+        assertThat(draw().labels())
+                .singleElement()
+                .satisfies(label -> assertThat(label.box().x()).isZero());
     }
 }

@@ -68,17 +68,17 @@ class LessonClientsTest {
     @Test
     void producerSaysWhatBecameOfItsRecords() {
         assertThat(texts(draw("lesson-reading"), "client-shop"))
-                .containsExactly("Shop", "sends orders", "10 sent, 10 stored");
+                .containsExactly("shop", "sends orders", "10 sent, 10 stored");
         assertThat(String.join(" ", texts(draw("lesson-waiting"), "client-shop")))
                 .isEqualTo(
-                        "Shop waits for every copy (acks=all) 17 sent, 10 stored"
+                        "shop waits for every copy (acks=all) 17 sent, 10 stored"
                                 + " 5 waiting for an answer 2 failed");
     }
 
     @Test
     void consumerListsWhatItReceivedAndWhatItReadTwice() {
         assertThat(texts(draw("lesson-reading"), "client-kitchen"))
-                .startsWith("Kitchen", "has read 4 of 10", "Ann", "2 pizzas", "Ben", "1 soup")
+                .startsWith("kitchen", "has read 4 of 10", "Ann", "2 pizzas", "Ben", "1 soup")
                 .endsWith("Dora", "1 pizza");
         assertThat(texts(draw("lesson-waiting"), "client-kitchen"))
                 .contains("has read 10 of 10")
@@ -120,7 +120,7 @@ class LessonClientsTest {
         Drawing few = draw("lesson-group", EnumSet.of(Term.RECORD), List.of());
         assertThat(few.element("group-kitchen")).isNull();
         assertThat(texts(few, "client-ann"))
-                .contains("Ann", "has read 6")
+                .contains("ann", "has read 6")
                 .doesNotContain("orders-0");
         assertThat(texts(few, "client-dora")).contains("has nothing to do");
     }
@@ -138,8 +138,8 @@ class LessonClientsTest {
                         "Send 5 orders",
                         "Close",
                         "Open again",
-                        "+ Start Accounting",
-                        "+ Start App");
+                        "+ Start accounting",
+                        "+ Start app");
         assertThat(controls)
                 .allSatisfy(control -> {
                     assertThat(control.role()).isEqualTo(DrawnElement.Role.BUTTON);

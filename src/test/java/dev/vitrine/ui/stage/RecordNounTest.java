@@ -9,10 +9,10 @@ final class RecordNounTest {
     @ParameterizedTest
     @CsvSource({
         "orders, order, orders",
-        "invoices, invoice, invoices",
+        "invoices, record, records",
         "photos, photo, photos",
-        "deliveries, record, deliveries",
-        "lunches, record, lunches",
+        "deliveries, record, records",
+        "lunches, record, records",
         "status, record, records",
         "analysis, record, records",
         "address, record, records",

@@ -226,7 +226,7 @@ class RecordRowsTest {
             dimmed++;
         }
         assertThat(indexOf(shapes, "Broker 1")).isLessThan(dimmed);
-        assertThat(indexOf(shapes, "Shop")).isLessThan(dimmed);
+        assertThat(indexOf(shapes, "shop")).isLessThan(dimmed);
         assertThat(indexOf(shapes, "Broker 3")).isGreaterThan(dimmed);
         assertThat(indexOf(shapes, "Hal")).isGreaterThan(dimmed);
     }

@@ -76,7 +76,7 @@ final class TurnSentencesTest {
     }
 
     private static boolean isCleanStop(Action action) {
-        return TurnButtons.fault(action) instanceof Fault.Stop;
+        return TurnControl.fault(action) instanceof Fault.Stop;
     }
 
     /// Runs the actions, and collects the words on their buttons. The buttons on a broker's card

@@ -23,7 +23,6 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -35,16 +34,6 @@ import java.util.stream.Stream;
 final class ReferenceCheckTest {
     private static final Path SCENARIOS = Path.of("scenarios");
 
-    /// The texts that are known to be covered or crossed, by lesson.
-    private static final Map<String, String> CROWDED =
-            Map.of(
-                    "four-cooks",
-                    "'gestoppt'",
-                    "test-first-steps",
-                    "'gestoppt'",
-                    "retention",
-                    "'gelöscht'");
-
     private static Stream<Lesson> lessons(LessonLibrary library) {
         return Stream.concat(library.files().stream(), Stream.of(SCENARIOS.resolve("welcome.json")))
                 .map(library::open)
@@ -52,15 +41,19 @@ final class ReferenceCheckTest {
                 .filter(Lesson::hasReferences);
     }
 
-    /// In German, because its texts are longer and leave the stage less room.
     @TestFactory
     Stream<DynamicTest> stageShowsEachReference() {
-        LessonLibrary library = new LessonLibrary(SCENARIOS, "de");
-        return lessons(library)
-                .map(lesson -> DynamicTest.dynamicTest(lesson.id(), () -> check(lesson, library)));
+        return Stream.of("en", "de")
+                .flatMap(language -> {
+                    LessonLibrary library = new LessonLibrary(SCENARIOS, language);
+                    return lessons(library)
+                            .map(lesson ->
+                                    DynamicTest.dynamicTest(
+                                            lesson.id() + " " + language,
+                                            () -> check(lesson, library)));
+                });
     }
 
-    /// So the check above holds for English, too.
     @TestFactory
     Stream<DynamicTest> germanRefersToTheSameElements() {
         LessonLibrary german = new LessonLibrary(SCENARIOS, "de");
@@ -123,25 +116,11 @@ final class ReferenceCheckTest {
         assertThat(play(lesson, library, new Audience() {}).wrong()).isEmpty();
     }
 
-    /// Fails if the stage does not show a reference, or if something on it overlaps.
+    /// Fails if the stage does not show a reference, or if something on it overlaps or jumps.
     private static Outcome play(Lesson lesson, LessonLibrary library, Audience student)
             throws InterruptedException {
         HeadlessDrawing.start();
-        List<String> faults = new ArrayList<>();
-        ReferenceCheck.Findings findings =
-                new ReferenceCheck.Findings() {
-                    @Override
-                    public void unseen(String sentence) {
-                        faults.add(sentence);
-                    }
-
-                    @Override
-                    public void crowded(String sentence) {
-                        if (!sentence.contains(CROWDED.getOrDefault(lesson.id(), "\n"))) {
-                            faults.add(sentence);
-                        }
-                    }
-                };
+        PictureFaults findings = new PictureFaults();
         EventHub hub = new EventHub();
         try (SnapshotFeed feed = new SnapshotFeed(hub);
                 Player player =
@@ -149,7 +128,7 @@ final class ReferenceCheckTest {
             player.setHurrying(true);
             Outcome outcome = ReferenceCheck.play(player, student, feed, library, findings);
             assertThat(outcome.broken()).isEmpty();
-            assertThat(faults).isEmpty();
+            assertThat(findings.all()).isEmpty();
             return outcome;
         }
     }

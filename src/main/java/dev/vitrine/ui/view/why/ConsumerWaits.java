@@ -6,8 +6,8 @@ import static dev.vitrine.ui.view.why.PartitionWaits.reason;
 import dev.vitrine.config.QuotaKey;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.projection.snapshot.ClientMetadata;
-import dev.vitrine.projection.snapshot.ClientNames;
 import dev.vitrine.projection.snapshot.ClusterChange.Kind;
+import dev.vitrine.projection.snapshot.NumberedName;
 import dev.vitrine.projection.snapshot.RequestApi;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
@@ -173,7 +173,7 @@ record ConsumerWaits(
         int broker = near != null && nodes.works(near) ? near : partition.leader();
         List<Wait> faults =
                 nodes.blocked(
-                        ClientNames.endOf(reader),
+                        NumberedName.endOf(reader),
                         broker,
                         group != null && group.isShared()
                                 ? new RequestApi[] {

@@ -3,11 +3,11 @@ package dev.vitrine.ui.view.why;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.event.TopicPartition;
-import dev.vitrine.projection.snapshot.ClientNames;
 import dev.vitrine.projection.snapshot.ClusterChange.Kind;
 import dev.vitrine.projection.snapshot.GroupHistory;
 import dev.vitrine.projection.snapshot.GroupHistory.Ownership;
 import dev.vitrine.projection.snapshot.GroupState;
+import dev.vitrine.projection.snapshot.NumberedName;
 import dev.vitrine.projection.snapshot.OffsetsTopic;
 import dev.vitrine.projection.snapshot.RequestApi;
 import dev.vitrine.projection.snapshot.Snapshot;
@@ -44,7 +44,7 @@ record GroupWaits(Snapshot snapshot, NodeWaits nodes, PartitionWaits partitions)
         }
         List<Wait> faults =
                 nodes.blocked(
-                        ClientNames.endOf(client),
+                        NumberedName.endOf(client),
                         offsets.leader(),
                         RequestApi.JOIN_GROUP,
                         RequestApi.SYNC_GROUP,

@@ -9,10 +9,10 @@ import dev.vitrine.fault.LinkEnd;
 import dev.vitrine.fault.Links;
 import dev.vitrine.fault.Route;
 import dev.vitrine.projection.cause.CauseChain;
-import dev.vitrine.projection.snapshot.ClientNames;
 import dev.vitrine.projection.snapshot.ClusterChange;
 import dev.vitrine.projection.snapshot.ClusterChange.Kind;
 import dev.vitrine.projection.snapshot.FaultText;
+import dev.vitrine.projection.snapshot.NumberedName;
 import dev.vitrine.projection.snapshot.Obstacles;
 import dev.vitrine.projection.snapshot.Obstacles.LinkFault;
 import dev.vitrine.projection.snapshot.RequestApi;
@@ -98,7 +98,7 @@ final class NodeWaits {
             return List.of();
         }
         List<Route> routes =
-                Route.ofRequest(answer.api(), ClientNames.endOf(client), answer.node());
+                Route.ofRequest(answer.api(), NumberedName.endOf(client), answer.node());
         List<Wait> causes =
                 obstacles.linkFaults().stream()
                         .filter(each ->

@@ -7,7 +7,7 @@ import dev.vitrine.config.QuotaKey;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.fault.LinkEnd;
 import dev.vitrine.projection.snapshot.ClientMetadata;
-import dev.vitrine.projection.snapshot.ClientNames;
+import dev.vitrine.projection.snapshot.NumberedName;
 import dev.vitrine.projection.snapshot.RequestApi;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
@@ -70,7 +70,7 @@ record ProducerWaits(Snapshot snapshot, NodeWaits nodes, PartitionWaits partitio
             return reasons;
         }
         String name = producer.name();
-        LinkEnd end = ClientNames.endOf(name);
+        LinkEnd end = NumberedName.endOf(name);
         List<Wait> faults = nodes.blocked(end, partition.leader(), RequestApi.PRODUCE);
         if (!faults.isEmpty()) {
             String text = say("%s gets no answer from broker %s", name, partition.leader());
@@ -123,7 +123,7 @@ record ProducerWaits(Snapshot snapshot, NodeWaits nodes, PartitionWaits partitio
         for (PartitionView partition : written(producer)) {
             int leader = partition.leader();
             causes.addAll(
-                    nodes.delayed(ClientNames.endOf(producer.name()), leader, RequestApi.PRODUCE));
+                    nodes.delayed(NumberedName.endOf(producer.name()), leader, RequestApi.PRODUCE));
             if (waitsForReplicas(producer)) {
                 for (int follower : partition.isr()) {
                     causes.addAll(nodes.delayed(LinkEnd.of(follower), leader, RequestApi.FETCH));

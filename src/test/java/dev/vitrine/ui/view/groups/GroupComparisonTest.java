@@ -64,9 +64,9 @@ class GroupComparisonTest {
     void eachPartitionHasItsReadersAndItsGap() {
         List<String> words = words(draw("eager", List.of("billing")));
 
-        assertThat(words).contains("orders-0", "orders-5", "Billing-1", "Billing-2", "Billing-3");
+        assertThat(words).contains("orders-0", "orders-5", "billing-1", "billing-2", "billing-3");
         assertThat(words)
-                .contains("Billing-3 joins")
+                .contains("billing-3 joins")
                 .filteredOn("nobody reads"::equals)
                 .isNotEmpty();
     }

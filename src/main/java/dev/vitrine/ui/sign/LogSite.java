@@ -1,0 +1,151 @@
+package dev.vitrine.ui.sign;
+
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.projection.snapshot.Snapshot.Range;
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.log.Detail;
+import dev.vitrine.ui.log.LogDrawing;
+import dev.vitrine.ui.log.LogTrack;
+import dev.vitrine.ui.log.OffsetWindow;
+import dev.vitrine.ui.theme.Tint;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The lines around a replica's log. It finds the places for the [Anchor] of a note.
+///
+/// @param names beside the name of the replica, the best first
+/// @param lines above and below the cells, the best first
+/// @param groups the line of each group that has one
+public record LogSite(LogDrawing log, List<Box> names, List<Box> lines, Map<String, Box> groups) {
+    private static final double GAP = 8;
+    private static final double FRAME = 2.5;
+
+    public void add(Placer placer, Note note) {
+        switch (note.at()) {
+            case Anchor.Name() ->
+                    placer.add(
+                            note,
+                            Stream.of(in(names, 0), after(), in(lines, 0))
+                                    .flatMap(List::stream)
+                                    .toList());
+            case Anchor.Cells(Range offsets, String group) ->
+                    cells(offsets).ifPresent(cells -> atCells(placer, note, offsets, cells, group));
+            case Anchor.End(Range offsets) -> {
+                Box cells = cells(offsets).orElse(null);
+                double x = cells == null ? end() : cells.x();
+                placer.add(
+                        note,
+                        Stream.of(after(), in(lines, x), in(names, x))
+                                .flatMap(List::stream)
+                                .toList(),
+                        cells);
+            }
+            case Anchor.Truncated(Range offsets) -> truncated(placer, note, offsets);
+            case Anchor.Gap(long offset) -> {
+                LogTrack track = log.track();
+                double x = track.window().edge(offset);
+                track.drawing()
+                        .add(
+                                new Shape.Line(
+                                        x,
+                                        track.box().y(),
+                                        x,
+                                        track.box().bottom() + GAP * 2,
+                                        Detail.NAMED.gap(),
+                                        Tint.of(note.meaning().ink())));
+                placer.add(
+                        note,
+                        lines.stream().map(line -> Place.around(x, line, track.on())).toList());
+            }
+        }
+    }
+
+    private void atCells(Placer placer, Note note, Range offsets, Box cells, String group) {
+        LogTrack track = log.track();
+        if (note.look() == Note.Look.BAR
+                && offsets.size() > 1
+                && track.drawing().pillWidth(note.forms().getFirst())
+                        <= track.window().cellWidth()) {
+            String id = note.id().substring(0, note.id().lastIndexOf('-'));
+            for (long offset = offsets.from(); offset < offsets.to(); offset++) {
+                add(
+                        placer,
+                        Note.of(id, note.look(), note.meaning(), note.forms().getFirst())
+                                .withTip(note.tip())
+                                .named(note.isNamed())
+                                .over(offset, offset + 1));
+            }
+            return;
+        }
+        List<Place> places = new ArrayList<>();
+        if (note.look() == Note.Look.FRAME) {
+            Tint ink = Tint.of(note.meaning().ink());
+            track.drawing()
+                    .add(new Shape.Plate(cells.inset(-1), 6, null, ink, FRAME, Shape.Dash.SOLID));
+            // Words after the high watermark would seem to mean the records that come there.
+            if (offsets.to() >= log.row().end()
+                    && note.meaning().sign() != Sign.COMMITTED_RECORDS) {
+                places.addAll(after());
+            }
+        }
+        Stream.concat(Stream.ofNullable(groups.get(group)), lines.stream())
+                .forEach(line -> places.add(Place.around(cells.centreX(), line, track.on())));
+        placer.add(note, places, cells);
+    }
+
+    private void truncated(Placer placer, Note note, Range offsets) {
+        List<Box> boxes = new ArrayList<>();
+        log.eachCell((cell, box) -> {
+            if (cell.ghost() != null && Range.contains(List.of(offsets), cell.offset())) {
+                boxes.add(box);
+            }
+        });
+        if (!boxes.isEmpty()) {
+            Box cells = Box.union(boxes);
+            List<Place> places = new ArrayList<>(beside(cells.right(), cells));
+            places.addAll(in(lines, cells.x()));
+            places.addAll(in(names, cells.x()));
+            placer.add(note, places, cells);
+        }
+    }
+
+    /// The box around the visible cells of some columns.
+    private Optional<Box> cells(Range columns) {
+        LogTrack track = log.track();
+        long first = Math.max(columns.from(), track.window().from());
+        long last = Math.min(columns.to(), track.window().to()) - 1;
+        return first > last
+                ? Optional.empty()
+                : Optional.of(track.cell(first).union(track.cell(last)));
+    }
+
+    private double end() {
+        OffsetWindow window = log.track().window();
+        return window.x(Math.clamp(log.row().log().logEndOffset(), window.from(), window.to()));
+    }
+
+    private List<Place> after() {
+        return beside(end(), log.track().box());
+    }
+
+    private List<Place> beside(double x, Box row) {
+        double height = DrawingBuilder.PILL_HEIGHT;
+        Box line =
+                new Box(
+                        x + GAP,
+                        row.centreY() - height / 2,
+                        log.track().box().right() - x - GAP,
+                        height);
+        return in(List.of(line), 0);
+    }
+
+    private List<Place> in(List<Box> boxes, double x) {
+        return boxes.stream().map(line -> new Place(line, x, log.track().on())).toList();
+    }
+}

@@ -1,0 +1,127 @@
+package dev.vitrine.ui.stage;
+
+import static dev.vitrine.text.Texts.say;
+import static dev.vitrine.ui.draw.NumberFormats.grouped;
+
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.projection.snapshot.Snapshot.NodeView;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.sign.Note;
+import dev.vitrine.ui.sign.Note.Look;
+import dev.vitrine.ui.theme.Ink;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// The words for what the cards show with frames, badges and lines: the ISR, the roles and the high
+/// watermark. A usual state gets words only while a text refers to it.
+record GridRoles(Replication replication) {
+    private StageContent content() {
+        return replication.content();
+    }
+
+    private Note note(String id, Look look, SignMeaning meaning, String... forms) {
+        return content().marked(Note.of(id, look, meaning, forms));
+    }
+
+    /// The ISR is said once for a row.
+    List<Note> ofPartition() {
+        PartitionView partition = replication.partition();
+        if (partition.isOffline()) {
+            return List.of(
+                    note(
+                            "no-leader-" + partition.id(),
+                            Look.STRONG,
+                            SignMeaning.of(Sign.NO_LEADER, Ink.DANGER_TEXT, replication.subject()),
+                            say("no leader"),
+                            say("none")));
+        }
+        int inSync = partition.isr().size();
+        int all = partition.replicas().size();
+        List<Subject> about = new ArrayList<>(List.of(replication.subject()));
+        partition.isr().forEach(node -> about.add(replication.replica(node)));
+        Ink ink =
+                replication.hasTooFew()
+                        ? Ink.DANGER_TEXT
+                        : inSync < all ? Ink.WARNING_TEXT : Ink.MUTED;
+        Note isr =
+                note(
+                        "isr-" + partition.id(),
+                        Look.QUIET,
+                        new SignMeaning(Sign.ISR, about, null, ink),
+                        say("%s of %s in sync", inSync, all),
+                        say("%s of %s", inSync, all),
+                        inSync + "/" + all);
+        return isr.isNamed()
+                        || (inSync < all
+                                && content().options().explains(Term.ISR)
+                                && content().wants(Sign.ISR))
+                ? List.of(isr)
+                : List.of();
+    }
+
+    List<Note> of(NodeView node) {
+        PartitionView partition = replication.partition();
+        StageOptions options = content().options();
+        Subject replica = replication.replica(node.id());
+        String at = "-" + partition.id() + "@" + node.id();
+        List<Note> always = new ArrayList<>();
+        List<Note> ifNamed = new ArrayList<>();
+        if (partition.leader() == node.id()) {
+            Ink hue = node.isUp() ? Ink.hueText(content().hue(partition.id())) : Ink.DEAD_TEXT;
+            if (options.explains(Term.LEADER)) {
+                always.add(
+                        note(
+                                "role" + at,
+                                Look.STRONG,
+                                SignMeaning.of(Sign.LEADER, hue, replica),
+                                say("leader")));
+            }
+            String high = grouped(partition.highWatermark());
+            ifNamed.add(
+                    note(
+                            "line-high-watermark" + at,
+                            Look.STRONG,
+                            SignMeaning.of(Sign.HIGH_WATERMARK, Ink.TEXT, replica),
+                            say("high watermark %s", high),
+                            say("end %s", high)));
+        } else if (node.isUp()) {
+            boolean isOut = !partition.isr().contains(node.id()) && options.explains(Term.ISR);
+            (isOut ? always : ifNamed)
+                    .add(
+                            note(
+                                    "role" + at,
+                                    isOut ? Look.STRONG : Look.QUIET,
+                                    SignMeaning.of(
+                                            Sign.FOLLOWER,
+                                            isOut ? Ink.WARNING_TEXT : Ink.MUTED,
+                                            replica),
+                                    say(isOut ? "out of sync" : "follower")));
+            if (replication.followers().contains(node.id())) {
+                ifNamed.add(
+                        note(
+                                "copy-line" + at,
+                                Look.PILL,
+                                SignMeaning.of(
+                                        Sign.COPY_LINE,
+                                        Ink.hueText(content().hue(partition.id())),
+                                        replica),
+                                say("copies from broker %s", partition.leader()),
+                                say("copies")));
+            }
+        }
+        if (node.faults().wiped() && partition.log(node.id()) == null) {
+            always.add(
+                    note(
+                            "empty-disk" + at,
+                            Look.STRONG,
+                            SignMeaning.of(Sign.EMPTY_DISK, Ink.DANGER_TEXT, replica),
+                            say("empty disk")));
+        }
+        ifNamed.stream().filter(Note::isNamed).forEach(always::add);
+        return always;
+    }
+}

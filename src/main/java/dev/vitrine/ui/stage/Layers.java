@@ -1,0 +1,46 @@
+package dev.vitrine.ui.stage;
+
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.Drawing;
+import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.TakenPlaces;
+import dev.vitrine.ui.draw.TextMeasure;
+import dev.vitrine.ui.sign.Callout;
+import dev.vitrine.ui.sign.Placer;
+
+/// The layers of the stage at rest, and the placer that knows them all.
+///
+/// @param below the wires, which lie below what travels
+/// @param above the cards and their words
+/// @param top what lies on the lines, and is never dimmed
+record Layers(DrawingBuilder below, DrawingBuilder above, DrawingBuilder top, Placer placer) {
+    static Layers of(TextMeasure measure, Snapshot snapshot) {
+        DrawingBuilder below = new DrawingBuilder(measure);
+        DrawingBuilder above = new DrawingBuilder(measure, snapshot);
+        DrawingBuilder top = new DrawingBuilder(measure);
+        return new Layers(below, above, top, new Placer(above, new TakenPlaces(below, above, top)));
+    }
+
+    /// Places the notes, and then the words of the lesson and the marks of its question.
+    StageDrawing finish(
+            Arrangement arrangement,
+            double width,
+            double height,
+            Highlight highlight,
+            RecordContents contents) {
+        StageContent content = arrangement.content();
+        placer.draw();
+        Drawing cards = above.drawing(width, height);
+        Callout callout = new Callout(top, placer.taken(), new Box(0, 0, width, height));
+        Pins.draw(callout, cards, content);
+        AnswerMarks.draw(callout, cards, content.options().answers());
+        return new StageDrawing(
+                below.drawing(width, height),
+                cards,
+                top.drawing(width, height),
+                arrangement,
+                highlight,
+                contents);
+    }
+}

@@ -1,0 +1,42 @@
+package dev.vitrine.ui.still;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// Counts as a fault also what is only a warning in a user's lesson.
+public final class PictureFaults implements ReferenceCheck.Findings {
+    private final List<String> all = new ArrayList<>();
+    private final Map<String, Integer> labels = new HashMap<>();
+
+    public List<String> all() {
+        return all;
+    }
+
+    /// The most labels of each step's pictures.
+    public Collection<Integer> labels() {
+        return labels.values();
+    }
+
+    @Override
+    public void unseen(String sentence) {
+        all.add(sentence);
+    }
+
+    @Override
+    public void crowded(String sentence) {
+        all.add(sentence);
+    }
+
+    @Override
+    public void jumped(String sentence) {
+        all.add(sentence);
+    }
+
+    @Override
+    public void labels(String moment, int count) {
+        labels.merge(moment.split("-", -1)[0], count, Math::max);
+    }
+}
