@@ -32,6 +32,8 @@ module dev.vitrine {
             com.fasterxml.jackson.databind;
     opens dev.vitrine.workload to
             com.fasterxml.jackson.databind;
+    opens dev.vitrine.workload.ledger to
+            com.fasterxml.jackson.databind;
     opens dev.vitrine.ui.web to
             com.fasterxml.jackson.databind;
     opens dev.vitrine.cli to

@@ -20,7 +20,7 @@ import com.tngtech.archunit.core.domain.properties.HasName;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
 
-import dev.vitrine.live.RetriedFiles;
+import dev.vitrine.live.files.RetriedFiles;
 import dev.vitrine.text.Message;
 
 import org.junit.jupiter.api.DynamicTest;
@@ -29,7 +29,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Which packages may use each other, and what keeps runs repeatable. A failing rule prints its
@@ -233,6 +235,17 @@ final class ArchitectureTest {
                         "javafx..",
                         "dev.vitrine.ui.stage..",
                         "dev.vitrine.ui.view.."));
+    }
+
+    @Test
+    void noPackageHasMoreThanSixtyFiles() {
+        Map<String, Long> files =
+                CLASSES.stream()
+                        .filter(JavaClass::isTopLevelClass)
+                        .collect(
+                                Collectors.groupingBy(
+                                        JavaClass::getPackageName, Collectors.counting()));
+        assertThat(files).allSatisfy((name, count) -> assertThat(count).as(name).isLessThan(60));
     }
 
     @Test

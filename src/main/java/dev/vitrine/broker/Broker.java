@@ -2,12 +2,12 @@ package dev.vitrine.broker;
 
 import dev.vitrine.broker.api.ApiSupport;
 import dev.vitrine.broker.api.ApiVersionsApi;
-import dev.vitrine.broker.api.ControllerApis;
-import dev.vitrine.broker.api.DescribeAclsApi;
 import dev.vitrine.broker.api.DescribeClusterApi;
 import dev.vitrine.broker.api.DescribeQuorumApi;
 import dev.vitrine.broker.api.EnvelopeApi;
 import dev.vitrine.broker.api.Handler;
+import dev.vitrine.broker.api.controller.ControllerApis;
+import dev.vitrine.broker.api.security.DescribeAclsApi;
 import dev.vitrine.broker.rights.Guards;
 import dev.vitrine.config.BrokerSettings;
 import dev.vitrine.controller.ClusterImage;

@@ -1,7 +1,7 @@
 package dev.vitrine.broker;
 
-import dev.vitrine.broker.api.EndOffsets;
 import dev.vitrine.broker.api.MetadataView;
+import dev.vitrine.broker.api.share.EndOffsets;
 import dev.vitrine.controller.PartitionRegistration;
 import dev.vitrine.env.Listener;
 import dev.vitrine.event.TopicPartition;

@@ -1,6 +1,6 @@
 package dev.vitrine.broker;
 
-import dev.vitrine.broker.api.MarkerAppends;
+import dev.vitrine.broker.api.transaction.MarkerAppends;
 import dev.vitrine.controller.ClusterImage;
 import dev.vitrine.controller.PartitionRegistration;
 import dev.vitrine.env.Environment;

@@ -1,11 +1,11 @@
 package dev.vitrine.broker;
 
-import dev.vitrine.broker.api.EndOffsets;
 import dev.vitrine.broker.api.Handler;
 import dev.vitrine.broker.api.MetadataView;
-import dev.vitrine.broker.api.ShareApis;
 import dev.vitrine.broker.api.Throttles;
 import dev.vitrine.broker.api.TopicCreation;
+import dev.vitrine.broker.api.share.EndOffsets;
+import dev.vitrine.broker.api.share.ShareApis;
 import dev.vitrine.config.BrokerSettings;
 import dev.vitrine.coordinator.StoredRecord;
 import dev.vitrine.env.Environment;

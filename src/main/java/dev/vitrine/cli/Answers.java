@@ -7,7 +7,7 @@ import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.lesson.file.OwnCourse;
 import dev.vitrine.lesson.json.LessonFileException;
-import dev.vitrine.live.FileErrors;
+import dev.vitrine.live.files.FileErrors;
 import dev.vitrine.output.OutputKind;
 
 import org.jspecify.annotations.Nullable;

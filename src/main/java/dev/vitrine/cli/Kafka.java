@@ -1,7 +1,7 @@
 package dev.vitrine.cli;
 
-import dev.vitrine.live.RunningClusters;
-import dev.vitrine.live.RunningClusters.Found;
+import dev.vitrine.live.files.RunningClusters;
+import dev.vitrine.live.files.RunningClusters.Found;
 import dev.vitrine.tools.Tool;
 import dev.vitrine.tools.ToolCommand;
 import dev.vitrine.tools.ToolException;

@@ -1,8 +1,8 @@
 package dev.vitrine.cli;
 
 import dev.vitrine.lesson.Quantity;
-import dev.vitrine.live.FileErrors;
-import dev.vitrine.live.RetriedFiles;
+import dev.vitrine.live.files.FileErrors;
+import dev.vitrine.live.files.RetriedFiles;
 import dev.vitrine.ui.draw.Picture;
 import dev.vitrine.ui.draw.PictureDifference;
 import dev.vitrine.ui.still.Screenshot;

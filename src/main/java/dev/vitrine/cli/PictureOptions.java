@@ -1,6 +1,6 @@
 package dev.vitrine.cli;
 
-import dev.vitrine.live.FileErrors;
+import dev.vitrine.live.files.FileErrors;
 import dev.vitrine.output.OutputKind;
 import dev.vitrine.ui.draw.Picture;
 import dev.vitrine.ui.still.LessonScreenshots.Format;

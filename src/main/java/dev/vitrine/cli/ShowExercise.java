@@ -5,7 +5,7 @@ import dev.vitrine.exercise.StarterFiles;
 import dev.vitrine.lesson.Exercise;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.LessonLibrary;
-import dev.vitrine.live.FileErrors;
+import dev.vitrine.live.files.FileErrors;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package dev.vitrine.cli;
 
-import dev.vitrine.live.RetriedFiles;
+import dev.vitrine.live.files.RetriedFiles;
 import dev.vitrine.tools.OwnJava;
 import dev.vitrine.ui.WindowLauncher;
 

@@ -6,7 +6,7 @@ import dev.vitrine.exercise.ProgramCommand;
 import dev.vitrine.exercise.TestResult;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Wait;
-import dev.vitrine.live.FileErrors;
+import dev.vitrine.live.files.FileErrors;
 import dev.vitrine.output.OutputKind;
 
 import org.jspecify.annotations.Nullable;

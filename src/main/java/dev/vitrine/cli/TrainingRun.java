@@ -1,7 +1,7 @@
 package dev.vitrine.cli;
 
 import dev.vitrine.live.JarUrls;
-import dev.vitrine.live.TemporaryFolders;
+import dev.vitrine.live.files.TemporaryFolders;
 import dev.vitrine.tools.OwnJava;
 import dev.vitrine.ui.WindowLauncher;
 import dev.vitrine.ui.course.StartOptions;

@@ -1,7 +1,7 @@
 package dev.vitrine.exercise;
 
 import dev.vitrine.live.OperatingSystem;
-import dev.vitrine.live.TimeLimit;
+import dev.vitrine.live.time.TimeLimit;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -7,7 +7,7 @@ import dev.vitrine.live.ClusterException;
 import dev.vitrine.live.LoggedRecord;
 import dev.vitrine.live.LoggedRecords;
 import dev.vitrine.live.Payload;
-import dev.vitrine.live.TimeLimit;
+import dev.vitrine.live.time.TimeLimit;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;

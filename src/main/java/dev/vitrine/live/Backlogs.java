@@ -2,6 +2,7 @@ package dev.vitrine.live;
 
 import dev.vitrine.broker.Broker;
 import dev.vitrine.env.Node;
+import dev.vitrine.live.time.TimeLimit;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -12,6 +12,9 @@ import dev.vitrine.event.Event;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.fault.TimeCommand;
 import dev.vitrine.fault.TimeCommand.Goal;
+import dev.vitrine.live.time.DilatableClock;
+import dev.vitrine.live.time.TimeKeeper;
+import dev.vitrine.live.time.TimeLimit;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

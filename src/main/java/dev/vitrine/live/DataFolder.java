@@ -1,6 +1,9 @@
 package dev.vitrine.live;
 
 import dev.vitrine.env.StorageException;
+import dev.vitrine.live.files.FileErrors;
+import dev.vitrine.live.files.FolderLock;
+import dev.vitrine.live.files.TemporaryFolders;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -2,6 +2,8 @@ package dev.vitrine.live;
 
 import dev.vitrine.env.Storage;
 import dev.vitrine.env.StorageException;
+import dev.vitrine.live.files.FileErrors;
+import dev.vitrine.live.files.RetriedFiles;
 
 import org.jspecify.annotations.Nullable;
 

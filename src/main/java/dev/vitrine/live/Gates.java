@@ -4,6 +4,8 @@ import dev.vitrine.env.Node;
 import dev.vitrine.fault.Links;
 import dev.vitrine.fault.Route;
 import dev.vitrine.live.Gate.Conditions;
+import dev.vitrine.live.time.DilatableClock;
+import dev.vitrine.live.time.NodeClock;
 
 import java.util.List;
 import java.util.Map;

@@ -5,6 +5,7 @@ import dev.vitrine.fault.Fault;
 import dev.vitrine.fault.LinkEnd;
 import dev.vitrine.fault.Links;
 import dev.vitrine.fault.Route;
+import dev.vitrine.live.time.DilatableClock;
 import dev.vitrine.replica.PartitionFolders;
 
 import java.util.ArrayList;

@@ -11,6 +11,11 @@ import dev.vitrine.failure.Failures;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.fault.Route;
 import dev.vitrine.live.NodeStatus.State;
+import dev.vitrine.live.time.ClockCorrection;
+import dev.vitrine.live.time.DilatableClock;
+import dev.vitrine.live.time.NodeClock;
+import dev.vitrine.live.time.TimeKeeper;
+import dev.vitrine.live.time.TimeLimit;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

@@ -11,6 +11,8 @@ import dev.vitrine.event.Reason;
 import dev.vitrine.fault.LinkEnd;
 import dev.vitrine.fault.Links;
 import dev.vitrine.live.Connection.State;
+import dev.vitrine.live.time.DilatableClock;
+import dev.vitrine.live.time.NodeClock;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,6 +1,7 @@
 package dev.vitrine.live;
 
 import dev.vitrine.event.Event;
+import dev.vitrine.live.time.TimeLimit;
 
 import java.time.Duration;
 import java.util.HashMap;

@@ -3,6 +3,7 @@ package dev.vitrine.live;
 import dev.vitrine.event.Event;
 import dev.vitrine.fault.TimeCommand.Goal;
 import dev.vitrine.live.LiveNode.NextStep;
+import dev.vitrine.live.time.DilatableClock;
 
 import org.jspecify.annotations.Nullable;
 

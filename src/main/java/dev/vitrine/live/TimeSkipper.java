@@ -1,5 +1,8 @@
 package dev.vitrine.live;
 
+import dev.vitrine.live.time.DilatableClock;
+import dev.vitrine.live.time.TimeKeeper;
+
 import java.util.Collection;
 import java.util.List;
 

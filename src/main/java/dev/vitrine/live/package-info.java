@@ -11,12 +11,9 @@
 ///    connection its turn, `Ports` and `Acceptors` let clients in.
 /// 3. `Injector` applies faults. `Gates` and `Gate` hold back the frames that a fault affects, and
 ///    `Stepper` lets one thing happen while the time is paused.
-/// 4. [dev.vitrine.live.DilatableClock] is the cluster's time, `NodeClock` that of one node, and
-///    `OutsideClock` that of other programs. `TimeKeeper` lets the time wait for nodes and for
-///    `ClientThreads` that get no processor. `TimeSkipper` skips the time in which all of them
-///    wait.
+/// 4. The package `time` has the clocks. `TimeSkipper` skips the time in which all nodes and
+///    clients wait.
 /// 5. `DataFolder` is the cluster's folder on disk, `FileStorage` the disk of one node.
-///    [dev.vitrine.live.RetriedFiles] moves and deletes files that other programs may have open.
 /// 6. [dev.vitrine.live.EventHub] passes events to each [dev.vitrine.live.Subscription]. `FrameTap`
 ///    and `LogTap` copy bytes for recordings, and `LogReader` reads records from a node's log.
 package dev.vitrine.live;

@@ -8,7 +8,7 @@ import dev.vitrine.lesson.Lesson.TopicPlan;
 import dev.vitrine.lesson.Wait;
 import dev.vitrine.live.Cluster;
 import dev.vitrine.live.NodeStatus;
-import dev.vitrine.live.TimeLimit;
+import dev.vitrine.live.time.TimeLimit;
 import dev.vitrine.player.ActionEffects.Effect;
 import dev.vitrine.projection.snapshot.RequestApi;
 import dev.vitrine.projection.snapshot.Snapshot;

@@ -13,7 +13,7 @@ import dev.vitrine.lesson.expression.ExpressionEvaluator;
 import dev.vitrine.lesson.expression.Value;
 import dev.vitrine.live.Cluster;
 import dev.vitrine.live.ClusterException;
-import dev.vitrine.live.TimeLimit;
+import dev.vitrine.live.time.TimeLimit;
 import dev.vitrine.projection.snapshot.FrameTraffic;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
@@ -22,8 +22,8 @@ import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.Produced;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.projection.snapshot.Snapshot.TopicView;
-import dev.vitrine.workload.Ledger;
 import dev.vitrine.workload.Workload;
+import dev.vitrine.workload.ledger.Ledger;
 
 import org.jspecify.annotations.Nullable;
 

@@ -8,7 +8,7 @@ import dev.vitrine.lesson.expression.Expression;
 import dev.vitrine.lesson.expression.ExpressionEvaluator;
 import dev.vitrine.lesson.expression.Value;
 import dev.vitrine.projection.snapshot.Snapshot;
-import dev.vitrine.workload.Ledger;
+import dev.vitrine.workload.ledger.Ledger;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package dev.vitrine.player;
 
 import dev.vitrine.live.Cluster;
-import dev.vitrine.live.DilatableClock;
+import dev.vitrine.live.time.DilatableClock;
 import dev.vitrine.workload.Workload;
 
 import org.jspecify.annotations.Nullable;

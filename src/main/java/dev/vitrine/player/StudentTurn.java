@@ -8,8 +8,8 @@ import dev.vitrine.player.ActionEffects.Effect;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.run.action.ActionLog;
-import dev.vitrine.workload.Ledger;
 import dev.vitrine.workload.LessonProducer;
+import dev.vitrine.workload.ledger.Ledger;
 
 import java.util.ArrayList;
 import java.util.HashMap;

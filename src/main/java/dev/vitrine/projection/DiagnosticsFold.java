@@ -2,19 +2,19 @@ package dev.vitrine.projection;
 
 import dev.vitrine.event.Event;
 import dev.vitrine.projection.cause.CausesFold;
+import dev.vitrine.projection.fold.GroupsFold;
+import dev.vitrine.projection.fold.QuorumFold;
+import dev.vitrine.projection.fold.SettingsFold;
+import dev.vitrine.projection.fold.TopicCreationFold;
+import dev.vitrine.projection.fold.TopicsFold;
 import dev.vitrine.projection.incident.IncidentsFold;
 import dev.vitrine.projection.invariant.InvariantsFold;
 import dev.vitrine.projection.metric.MetricsFold;
 import dev.vitrine.projection.snapshot.Copyable;
 import dev.vitrine.projection.snapshot.Diagnostics;
-import dev.vitrine.projection.snapshot.GroupsFold;
 import dev.vitrine.projection.snapshot.InvariantResult;
-import dev.vitrine.projection.snapshot.QuorumFold;
 import dev.vitrine.projection.snapshot.Rights;
-import dev.vitrine.projection.snapshot.SettingsFold;
 import dev.vitrine.projection.snapshot.Snapshot.Controller;
-import dev.vitrine.projection.snapshot.TopicCreationFold;
-import dev.vitrine.projection.snapshot.TopicsFold;
 
 import org.jspecify.annotations.Nullable;
 

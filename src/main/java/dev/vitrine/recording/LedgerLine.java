@@ -1,6 +1,6 @@
 package dev.vitrine.recording;
 
-import dev.vitrine.workload.LedgerEntry;
+import dev.vitrine.workload.ledger.LedgerEntry;
 
 /// An entry of the ledger with the engine's time.
 record LedgerLine(long atMs, LedgerEntry entry) {

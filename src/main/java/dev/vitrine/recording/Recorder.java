@@ -3,12 +3,12 @@ package dev.vitrine.recording;
 import dev.vitrine.event.Event;
 import dev.vitrine.live.CapturedBytes;
 import dev.vitrine.live.EventHub;
-import dev.vitrine.live.FileErrors;
-import dev.vitrine.live.RetriedFiles;
 import dev.vitrine.live.Subscription;
+import dev.vitrine.live.files.FileErrors;
+import dev.vitrine.live.files.RetriedFiles;
 import dev.vitrine.projection.Projector;
 import dev.vitrine.projection.snapshot.Snapshot;
-import dev.vitrine.workload.LedgerEntry;
+import dev.vitrine.workload.ledger.LedgerEntry;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -7,9 +7,9 @@ import dev.vitrine.live.LoggedRecord.Extent;
 import dev.vitrine.live.RequestResponse;
 import dev.vitrine.projection.Projector;
 import dev.vitrine.projection.snapshot.Snapshot;
-import dev.vitrine.workload.LedgerEntry;
-import dev.vitrine.workload.LedgerPage;
-import dev.vitrine.workload.LedgerState;
+import dev.vitrine.workload.ledger.LedgerEntry;
+import dev.vitrine.workload.ledger.LedgerPage;
+import dev.vitrine.workload.ledger.LedgerState;
 
 import java.util.ArrayList;
 import java.util.Collections;

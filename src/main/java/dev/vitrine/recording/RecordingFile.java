@@ -1,7 +1,7 @@
 package dev.vitrine.recording;
 
-import dev.vitrine.live.FileErrors;
-import dev.vitrine.live.RetriedFiles;
+import dev.vitrine.live.files.FileErrors;
+import dev.vitrine.live.files.RetriedFiles;
 
 import java.io.BufferedOutputStream;
 import java.io.EOFException;

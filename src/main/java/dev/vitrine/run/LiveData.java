@@ -5,12 +5,12 @@ import dev.vitrine.fault.Fault;
 import dev.vitrine.live.LoggedRecord;
 import dev.vitrine.live.LoggedRecords;
 import dev.vitrine.live.RequestResponse;
-import dev.vitrine.workload.GroupPosition;
-import dev.vitrine.workload.Ledger;
-import dev.vitrine.workload.ReadRun;
 import dev.vitrine.workload.ReceivedRecord;
-import dev.vitrine.workload.RecordFate;
-import dev.vitrine.workload.RecordId;
+import dev.vitrine.workload.ledger.GroupPosition;
+import dev.vitrine.workload.ledger.Ledger;
+import dev.vitrine.workload.ledger.ReadRun;
+import dev.vitrine.workload.ledger.RecordFate;
+import dev.vitrine.workload.ledger.RecordId;
 
 import org.jspecify.annotations.Nullable;
 

@@ -8,7 +8,7 @@ import dev.vitrine.live.Cluster;
 import dev.vitrine.live.ClusterConfig;
 import dev.vitrine.live.ClusterException;
 import dev.vitrine.live.EventHub;
-import dev.vitrine.live.RunningClusters;
+import dev.vitrine.live.files.RunningClusters;
 import dev.vitrine.recording.Recorder;
 import dev.vitrine.run.action.ActionExecutor;
 import dev.vitrine.run.action.ClusterLogs;

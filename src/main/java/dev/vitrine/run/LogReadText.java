@@ -5,8 +5,8 @@ import static dev.vitrine.text.Texts.say;
 import dev.vitrine.live.LoggedRecord;
 import dev.vitrine.live.LoggedRecords;
 import dev.vitrine.live.Payload;
-import dev.vitrine.workload.RecordId;
 import dev.vitrine.workload.Workload;
+import dev.vitrine.workload.ledger.RecordId;
 
 import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.record.internal.ControlRecordType;

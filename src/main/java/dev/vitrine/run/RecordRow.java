@@ -2,7 +2,7 @@ package dev.vitrine.run;
 
 import static dev.vitrine.text.Texts.say;
 
-import dev.vitrine.workload.RecordId;
+import dev.vitrine.workload.ledger.RecordId;
 
 import org.jspecify.annotations.Nullable;
 

@@ -12,13 +12,13 @@ import dev.vitrine.projection.snapshot.Snapshot.Ghost;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.projection.snapshot.Snapshot.TopicView;
-import dev.vitrine.workload.GroupPosition;
-import dev.vitrine.workload.Ledger;
-import dev.vitrine.workload.LedgerPage;
-import dev.vitrine.workload.ReadRun;
 import dev.vitrine.workload.ReceivedRecord;
-import dev.vitrine.workload.RecordFate;
-import dev.vitrine.workload.RecordId;
+import dev.vitrine.workload.ledger.GroupPosition;
+import dev.vitrine.workload.ledger.Ledger;
+import dev.vitrine.workload.ledger.LedgerPage;
+import dev.vitrine.workload.ledger.ReadRun;
+import dev.vitrine.workload.ledger.RecordFate;
+import dev.vitrine.workload.ledger.RecordId;
 
 import org.jspecify.annotations.Nullable;
 

@@ -5,7 +5,7 @@ import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.log.RecordLink;
-import dev.vitrine.ui.stage.StageButton;
+import dev.vitrine.ui.stage.part.StageButton;
 
 import javafx.geometry.Point2D;
 import javafx.geometry.Side;

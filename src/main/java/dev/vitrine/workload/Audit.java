@@ -1,5 +1,9 @@
 package dev.vitrine.workload;
 
+import dev.vitrine.workload.ledger.AuditedPartition;
+import dev.vitrine.workload.ledger.Ledger;
+import dev.vitrine.workload.ledger.RecordId;
+
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;

@@ -7,6 +7,7 @@ import dev.vitrine.projection.snapshot.Snapshot.Ghost;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.projection.snapshot.Snapshot.TopicView;
+import dev.vitrine.workload.ledger.Ledger;
 
 import org.jspecify.annotations.Nullable;
 

@@ -5,6 +5,8 @@ import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.Ghost;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.workload.ledger.Ledger;
+import dev.vitrine.workload.ledger.RecordId;
 
 import org.apache.kafka.common.errors.InterruptException;
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,7 @@
 package dev.vitrine.workload;
 
+import dev.vitrine.workload.ledger.RecordId;
+
 /// Checks client names. A name is the client id, which in Kafka is any text. It is also the start
 /// of a [RecordId].
 public final class ClientNames {

@@ -1,5 +1,8 @@
 package dev.vitrine.workload;
 
+import dev.vitrine.workload.ledger.Ledger;
+import dev.vitrine.workload.ledger.RecordId;
+
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.jspecify.annotations.Nullable;
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.vitrine.event.Event.Count;
 import dev.vitrine.workload.ConsumerPlan.CountsBy;
+import dev.vitrine.workload.ledger.RecordId;
 
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.streams.KeyValue;

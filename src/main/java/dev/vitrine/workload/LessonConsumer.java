@@ -5,6 +5,7 @@ import dev.vitrine.event.Event;
 import dev.vitrine.event.Reason;
 import dev.vitrine.workload.ConsumerPlan.Commit;
 import dev.vitrine.workload.FailedRecords.ProcessingException;
+import dev.vitrine.workload.ledger.Ledger;
 
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.CommitFailedException;

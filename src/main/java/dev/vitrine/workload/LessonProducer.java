@@ -5,6 +5,8 @@ import dev.vitrine.event.Event;
 import dev.vitrine.event.Event.LingeringBatch;
 import dev.vitrine.event.InjectedErrors;
 import dev.vitrine.event.Reason;
+import dev.vitrine.workload.ledger.Ledger;
+import dev.vitrine.workload.ledger.RecordId;
 
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerConfig;

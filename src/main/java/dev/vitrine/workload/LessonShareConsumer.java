@@ -3,6 +3,7 @@ package dev.vitrine.workload;
 import dev.vitrine.env.Clock;
 import dev.vitrine.event.Event;
 import dev.vitrine.event.Reason;
+import dev.vitrine.workload.ledger.Ledger;
 
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.ConsumerConfig;

@@ -1,6 +1,7 @@
 package dev.vitrine.workload;
 
 import dev.vitrine.event.Event.SentRecord;
+import dev.vitrine.workload.ledger.RecordId;
 
 import org.jspecify.annotations.Nullable;
 

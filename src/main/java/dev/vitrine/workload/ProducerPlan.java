@@ -1,5 +1,7 @@
 package dev.vitrine.workload;
 
+import dev.vitrine.workload.ledger.Filling;
+
 import org.apache.kafka.clients.producer.ProducerConfig;
 
 import java.util.Collections;

@@ -1,5 +1,7 @@
 package dev.vitrine.workload;
 
+import dev.vitrine.workload.ledger.Ledger;
+
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.TimeoutException;

@@ -4,6 +4,8 @@ import dev.vitrine.env.Clock;
 import dev.vitrine.event.Event;
 import dev.vitrine.event.Event.RebalanceStep;
 import dev.vitrine.event.Reason;
+import dev.vitrine.workload.ledger.Ledger;
+import dev.vitrine.workload.ledger.RecordId;
 
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;

@@ -2,6 +2,10 @@ package dev.vitrine.workload;
 
 import dev.vitrine.env.Clock;
 import dev.vitrine.event.Event;
+import dev.vitrine.workload.ledger.Ledger;
+import dev.vitrine.workload.ledger.LedgerEntry;
+import dev.vitrine.workload.ledger.RecordFate;
+import dev.vitrine.workload.ledger.RecordId;
 
 import org.jspecify.annotations.Nullable;
 

@@ -8,8 +8,7 @@
 ///    [ConsumerPlan] says. [LessonStreams] runs the [CountingTopology] with Kafka Streams, on
 ///    [StreamsClients].
 /// 3. [ClockedClients] creates Kafka's clients with the cluster's clock.
-/// 4. [Ledger] tracks every record. Its changes are [LedgerEntry] values, applied to a
-///    [LedgerState]; [RecordFate] is the result for one record.
+/// 4. The package `ledger` tracks every record.
 /// 5. [Auditor] searches the logs for lost records: [AuditSchedule] decides when, [Audit] reads a
 ///    partition.
 /// 6. [Administrator] creates topics and changes settings.

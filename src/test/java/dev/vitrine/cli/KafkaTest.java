@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.vitrine.Main;
-import dev.vitrine.live.RunningClusters;
+import dev.vitrine.live.files.RunningClusters;
 import dev.vitrine.tools.Tool;
 
 import org.junit.jupiter.api.Tag;

@@ -6,7 +6,7 @@ import dev.vitrine.event.Event;
 import dev.vitrine.recording.Recording;
 import dev.vitrine.recording.RecordingException;
 import dev.vitrine.recording.RecordingFile;
-import dev.vitrine.workload.RecordFate;
+import dev.vitrine.workload.ledger.RecordFate;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;

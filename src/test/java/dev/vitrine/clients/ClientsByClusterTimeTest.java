@@ -14,10 +14,10 @@ import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.workload.Administrator.Owner;
 import dev.vitrine.workload.ConsumerPlan;
 import dev.vitrine.workload.ConsumerPlan.Commit;
-import dev.vitrine.workload.Ledger;
 import dev.vitrine.workload.ProducerPlan;
 import dev.vitrine.workload.Workload;
 import dev.vitrine.workload.WorkloadException;
+import dev.vitrine.workload.ledger.Ledger;
 
 import org.apache.kafka.clients.consumer.RangeAssignor;
 import org.apache.kafka.clients.producer.KafkaProducer;

@@ -14,11 +14,11 @@ import dev.vitrine.workload.ConsumerPlan;
 import dev.vitrine.workload.ConsumerPlan.Commit;
 import dev.vitrine.workload.ConsumerPlan.Output;
 import dev.vitrine.workload.ProducerPlan;
-import dev.vitrine.workload.RecordFate;
-import dev.vitrine.workload.RecordFate.State;
 import dev.vitrine.workload.TransactionCall;
 import dev.vitrine.workload.Workload;
 import dev.vitrine.workload.WorkloadException;
+import dev.vitrine.workload.ledger.RecordFate;
+import dev.vitrine.workload.ledger.RecordFate.State;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.vitrine.lesson.file.LessonReader;
 import dev.vitrine.lesson.file.LessonWriter;
-import dev.vitrine.workload.Filling;
 import dev.vitrine.workload.ProducerPlan;
 import dev.vitrine.workload.WorkloadException;
+import dev.vitrine.workload.ledger.Filling;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -2,6 +2,8 @@ package dev.vitrine.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.live.time.TimeLimit;
+
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,5 +1,7 @@
 package dev.vitrine.live;
 
+import dev.vitrine.live.time.TimeLag;
+
 import java.util.concurrent.TimeUnit;
 
 /// Tells a cluster how long its time has waited, so that a test needs no real load. The periods are

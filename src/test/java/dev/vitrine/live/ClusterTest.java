@@ -9,6 +9,7 @@ import dev.vitrine.env.Storage;
 import dev.vitrine.event.Event;
 import dev.vitrine.event.Reason;
 import dev.vitrine.fault.TimeCommand;
+import dev.vitrine.live.files.RetriedFiles;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

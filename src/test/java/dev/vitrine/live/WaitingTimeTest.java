@@ -3,6 +3,7 @@ package dev.vitrine.live;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.env.Clock;
+import dev.vitrine.live.time.TimeKeeper;
 
 import org.apache.kafka.common.utils.internals.KafkaThread;
 import org.junit.jupiter.api.Test;

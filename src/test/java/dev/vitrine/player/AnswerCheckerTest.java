@@ -14,7 +14,7 @@ import dev.vitrine.lesson.expression.ExpressionEvaluator;
 import dev.vitrine.lesson.expression.Function;
 import dev.vitrine.lesson.expression.ParsedExpression;
 import dev.vitrine.projection.EventsByHand;
-import dev.vitrine.workload.Ledger;
+import dev.vitrine.workload.ledger.Ledger;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.event.Event;
 import dev.vitrine.live.EventHub;
-import dev.vitrine.workload.LedgerEntry;
+import dev.vitrine.workload.ledger.LedgerEntry;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

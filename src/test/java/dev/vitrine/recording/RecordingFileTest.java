@@ -7,7 +7,7 @@ import dev.vitrine.event.Event;
 import dev.vitrine.live.CapturedBytes;
 import dev.vitrine.projection.snapshot.InvariantResult;
 import dev.vitrine.projection.snapshot.Snapshot;
-import dev.vitrine.workload.LedgerEntry;
+import dev.vitrine.workload.ledger.LedgerEntry;
 
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;

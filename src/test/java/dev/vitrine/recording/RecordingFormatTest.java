@@ -9,7 +9,7 @@ import dev.vitrine.event.Event;
 import dev.vitrine.event.Reason;
 import dev.vitrine.live.CapturedBytes;
 import dev.vitrine.projection.snapshot.Snapshot;
-import dev.vitrine.workload.LedgerEntry;
+import dev.vitrine.workload.ledger.LedgerEntry;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

@@ -11,8 +11,8 @@ import dev.vitrine.projection.Projector;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
-import dev.vitrine.workload.LedgerEntry;
-import dev.vitrine.workload.LedgerPage;
+import dev.vitrine.workload.ledger.LedgerEntry;
+import dev.vitrine.workload.ledger.LedgerPage;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;

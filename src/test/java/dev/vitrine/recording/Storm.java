@@ -13,10 +13,10 @@ import dev.vitrine.live.LoggedRecord;
 import dev.vitrine.live.RequestResponse;
 import dev.vitrine.live.Subscription;
 import dev.vitrine.workload.ConsumerPlan;
-import dev.vitrine.workload.LedgerPage;
-import dev.vitrine.workload.LedgerState;
 import dev.vitrine.workload.ProducerPlan;
 import dev.vitrine.workload.Workload;
+import dev.vitrine.workload.ledger.LedgerPage;
+import dev.vitrine.workload.ledger.LedgerState;
 
 import java.time.Duration;
 import java.util.ArrayList;

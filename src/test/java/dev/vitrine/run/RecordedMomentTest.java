@@ -7,9 +7,9 @@ import dev.vitrine.event.Event;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.live.CapturedBytes;
 import dev.vitrine.recording.Recording;
-import dev.vitrine.workload.LedgerEntry;
-import dev.vitrine.workload.RecordId;
 import dev.vitrine.workload.Workload;
+import dev.vitrine.workload.ledger.LedgerEntry;
+import dev.vitrine.workload.ledger.RecordId;
 
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.header.Header;

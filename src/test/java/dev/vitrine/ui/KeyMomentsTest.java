@@ -16,7 +16,7 @@ import dev.vitrine.ui.course.LessonLayout;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.draw.Picture;
-import dev.vitrine.ui.stage.NamedElements;
+import dev.vitrine.ui.stage.content.NamedElements;
 import dev.vitrine.ui.view.View;
 import dev.vitrine.ui.view.groups.GroupsView;
 import dev.vitrine.ui.view.ledger.LedgerView;

@@ -12,7 +12,7 @@ import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Prompt;
 import dev.vitrine.ui.model.LessonModel.Welcome;
-import dev.vitrine.ui.stage.RecordContents;
+import dev.vitrine.ui.stage.content.RecordContents;
 import dev.vitrine.ui.view.View;
 
 import org.jspecify.annotations.Nullable;

@@ -3,7 +3,7 @@ package dev.vitrine.ui;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.Sweep;
-import dev.vitrine.live.DilatableClock;
+import dev.vitrine.live.time.DilatableClock;
 import dev.vitrine.projection.snapshot.Snapshot.Message;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;

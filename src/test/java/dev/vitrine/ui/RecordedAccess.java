@@ -4,15 +4,15 @@ import dev.vitrine.event.TopicPartition;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.run.LogRange;
 import dev.vitrine.run.RecordRow;
-import dev.vitrine.ui.stage.RecordContents;
+import dev.vitrine.ui.stage.content.RecordContents;
 import dev.vitrine.ui.view.ledger.LedgerPort;
 import dev.vitrine.ui.view.logs.LogPort;
-import dev.vitrine.workload.GroupPosition;
-import dev.vitrine.workload.Ledger;
-import dev.vitrine.workload.LedgerPage;
-import dev.vitrine.workload.ReadRun;
-import dev.vitrine.workload.RecordFate;
-import dev.vitrine.workload.RecordId;
+import dev.vitrine.workload.ledger.GroupPosition;
+import dev.vitrine.workload.ledger.Ledger;
+import dev.vitrine.workload.ledger.LedgerPage;
+import dev.vitrine.workload.ledger.ReadRun;
+import dev.vitrine.workload.ledger.RecordFate;
+import dev.vitrine.workload.ledger.RecordId;
 
 import org.jspecify.annotations.Nullable;
 

@@ -10,7 +10,7 @@ import dev.vitrine.ui.model.LessonModel.Phase;
 import dev.vitrine.ui.model.LessonModel.Prompt;
 import dev.vitrine.ui.model.ShownQuestion;
 import dev.vitrine.ui.run.Session;
-import dev.vitrine.ui.stage.RecordFlow;
+import dev.vitrine.ui.stage.content.RecordFlow;
 
 import javafx.scene.control.Labeled;
 import javafx.scene.control.Slider;

@@ -11,7 +11,7 @@ import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.Shape;
-import dev.vitrine.ui.stage.RecordContents;
+import dev.vitrine.ui.stage.content.RecordContents;
 
 import java.util.ArrayList;
 import java.util.EnumMap;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.Sweep;
 import dev.vitrine.lesson.TimingPreset;
-import dev.vitrine.live.DilatableClock;
 import dev.vitrine.live.NodeStatus;
+import dev.vitrine.live.time.DilatableClock;
 import dev.vitrine.ui.run.Session;
 
 import javafx.scene.Node;

@@ -18,7 +18,7 @@ import dev.vitrine.ui.model.WindowModel;
 import dev.vitrine.ui.panel.Drawer;
 import dev.vitrine.ui.run.Session;
 import dev.vitrine.ui.run.TimeTravel;
-import dev.vitrine.ui.stage.RecordContents;
+import dev.vitrine.ui.stage.content.RecordContents;
 
 import javafx.scene.Scene;
 import javafx.stage.Stage;

@@ -7,6 +7,8 @@ import dev.vitrine.event.Event;
 import dev.vitrine.event.Event.GroupMember;
 import dev.vitrine.event.Event.ReplicaRole;
 import dev.vitrine.projection.Projector;
+import dev.vitrine.workload.ledger.Ledger;
+import dev.vitrine.workload.ledger.RecordId;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

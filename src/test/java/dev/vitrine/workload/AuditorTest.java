@@ -7,6 +7,10 @@ import dev.vitrine.event.Event.EpochStart;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.projection.Projector;
 import dev.vitrine.workload.Workload.AuditResult;
+import dev.vitrine.workload.ledger.Ledger;
+import dev.vitrine.workload.ledger.RecordFate;
+import dev.vitrine.workload.ledger.RecordId;
+import dev.vitrine.workload.ledger.RecordStatus;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;

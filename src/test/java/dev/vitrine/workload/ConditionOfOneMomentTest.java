@@ -9,6 +9,7 @@ import dev.vitrine.lesson.expression.ExpressionReader;
 import dev.vitrine.lesson.expression.SymbolTable;
 import dev.vitrine.lesson.json.Json;
 import dev.vitrine.projection.Projector;
+import dev.vitrine.workload.ledger.Ledger;
 
 import org.junit.jupiter.api.Test;
 

@@ -2,6 +2,9 @@ package dev.vitrine.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.workload.ledger.Ledger;
+import dev.vitrine.workload.ledger.RecordId;
+
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

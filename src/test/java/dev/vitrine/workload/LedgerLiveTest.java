@@ -16,6 +16,9 @@ import dev.vitrine.live.Subscription;
 import dev.vitrine.projection.Projector;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.workload.ledger.Ledger;
+import dev.vitrine.workload.ledger.RecordId;
+import dev.vitrine.workload.ledger.RecordStatus;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;

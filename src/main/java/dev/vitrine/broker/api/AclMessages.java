@@ -17,11 +17,11 @@ import org.jspecify.annotations.Nullable;
 import java.util.stream.IntStream;
 
 /// What the requests about ACLs share.
-final class AclMessages {
+public final class AclMessages {
     private AclMessages() {}
 
     /// Whether a request has a type with the code 0, "unknown". Kafka then closes the connection.
-    static boolean isMalformed(ApiMessage request) {
+    public static boolean isMalformed(ApiMessage request) {
         return switch (request) {
             case DescribeAclsRequestData it ->
                     hasZero(
@@ -53,12 +53,12 @@ final class AclMessages {
         return IntStream.of(codes).anyMatch(code -> code == 0);
     }
 
-    static ResourcePatternFilter resources(byte type, @Nullable String name, byte pattern) {
+    public static ResourcePatternFilter resources(byte type, @Nullable String name, byte pattern) {
         return new ResourcePatternFilter(
                 ResourceType.fromCode(type), name, PatternType.fromCode(pattern));
     }
 
-    static AccessControlEntryFilter entries(
+    public static AccessControlEntryFilter entries(
             @Nullable String principal, @Nullable String host, byte operation, byte permission) {
         return new AccessControlEntryFilter(
                 principal,
@@ -67,7 +67,7 @@ final class AclMessages {
                 AclPermissionType.fromCode(permission));
     }
 
-    static ApiException noAuthorizer() {
+    public static ApiException noAuthorizer() {
         return Errors.SECURITY_DISABLED.exception("No Authorizer is configured.");
     }
 }

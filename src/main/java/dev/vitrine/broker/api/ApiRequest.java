@@ -95,7 +95,7 @@ public final class ApiRequest {
     }
 
     /// Null unless the request came to the SASL port.
-    @Nullable Login login() {
+    public @Nullable Login login() {
         return caller.login();
     }
 

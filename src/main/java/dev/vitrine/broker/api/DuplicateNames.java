@@ -12,7 +12,7 @@ import java.util.TreeMap;
 /// topics with the same name, on the broker and on the client: some thousands take minutes. Entries
 /// above the limit are left out.
 public final class DuplicateNames {
-    static final int MAX = 500;
+    public static final int MAX = 500;
 
     private final TreeMap<String, Integer> byName = new TreeMap<>();
 

@@ -7,21 +7,21 @@ import java.util.TreeMap;
 
 /// The current leaders in an answer to a client that asked the wrong broker, and the endpoint of
 /// each, once (KIP-951).
-final class LeaderHints {
+public final class LeaderHints {
     /// The leader of a partition as far as this broker knows; twice -1 when unknown.
-    record Leader(int id, int epoch) {}
+    public record Leader(int id, int epoch) {}
 
     private static final Leader UNKNOWN = new Leader(-1, -1);
 
     private final MetadataView metadata;
     private final TreeMap<Integer, BrokerRegistration> endpoints = new TreeMap<>();
 
-    LeaderHints(MetadataView metadata) {
+    public LeaderHints(MetadataView metadata) {
         this.metadata = metadata;
     }
 
     /// The leader of a partition. If clients can reach it, this adds it to the endpoints.
-    Leader leaderOf(String topic, int partition) {
+    public Leader leaderOf(String topic, int partition) {
         return metadata.image()
                 .partition(topic, partition)
                 .map(known -> {
@@ -32,7 +32,7 @@ final class LeaderHints {
                 .orElse(UNKNOWN);
     }
 
-    Collection<BrokerRegistration> endpoints() {
+    public Collection<BrokerRegistration> endpoints() {
         return endpoints.values();
     }
 }

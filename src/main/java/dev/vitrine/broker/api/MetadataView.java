@@ -110,7 +110,7 @@ public final class MetadataView {
     }
 
     /// A topic's name, from the name or the id in a request; empty when unknown.
-    Optional<String> topicName(String name, Uuid id) {
+    public Optional<String> topicName(String name, Uuid id) {
         return name.isEmpty() ? image.topicName(id) : image.topicId(name).map(known -> name);
     }
 
@@ -121,7 +121,7 @@ public final class MetadataView {
     }
 
     /// The error for a partition that has no replica on this broker.
-    Errors missingReplicaError(String topic, int partition) {
+    public Errors missingReplicaError(String topic, int partition) {
         return image.partition(topic, partition).isPresent()
                 ? Errors.NOT_LEADER_OR_FOLLOWER
                 : Errors.UNKNOWN_TOPIC_OR_PARTITION;
@@ -137,7 +137,7 @@ public final class MetadataView {
     }
 
     /// A broker's rack as answers contain it: null when it has none.
-    static @Nullable String rack(BrokerRegistration broker) {
+    public static @Nullable String rack(BrokerRegistration broker) {
         return broker.rack().isEmpty() ? null : broker.rack();
     }
 

@@ -71,7 +71,7 @@ public final class Throttles {
     }
 
     /// Whether a quota may apply to a request of a client. The methods below are only for those.
-    boolean mayLimit(ApiRequest call) {
+    public boolean mayLimit(ApiRequest call) {
         return !table.isEmpty() && !call.isOfObserver();
     }
 
@@ -81,14 +81,14 @@ public final class Throttles {
     }
 
     /// A larger answer would always be over the quota.
-    int fetchBytesMax(ApiRequest call) {
+    public int fetchBytesMax(ApiRequest call) {
         return fetched.burstBytes(user(call), call.clientId());
     }
 
     /// Counts the answer to a fetch, or throttles its client.
     ///
     /// @return false if the client must get an empty answer instead
-    boolean admitFetched(ApiRequest call, ApiMessage answer) {
+    public boolean admitFetched(ApiRequest call, ApiMessage answer) {
         count(
                 fetched,
                 call,

@@ -13,9 +13,9 @@ import java.util.function.Consumer;
 /// Before a batch begins a transaction in a partition, the coordinator must confirm that the
 /// partition belongs to it (KIP-890, `transaction.partition.verification.enable`). For newer
 /// clients the coordinator adds the partition.
-final class TransactionCheck {
+public final class TransactionCheck {
     /// What a client can do, by the version of its request.
-    enum Client {
+    public enum Client {
         /// It does not know TRANSACTION_ABORTABLE.
         OLDER,
         /// It adds partitions to the transaction itself.
@@ -25,7 +25,7 @@ final class TransactionCheck {
 
         /// @param abortableSince the first version of the API with TRANSACTION_ABORTABLE
         /// @param leavesAddingSince the first version for `transaction.version=2`
-        static Client of(ApiRequest call, short abortableSince, short leavesAddingSince) {
+        public static Client of(ApiRequest call, short abortableSince, short leavesAddingSince) {
             if (call.version() >= leavesAddingSince) {
                 return LEAVES_ADDING;
             }
@@ -36,7 +36,7 @@ final class TransactionCheck {
     private final MetadataView metadata;
     private final Verification verification;
 
-    TransactionCheck(MetadataView metadata, Verification verification) {
+    public TransactionCheck(MetadataView metadata, Verification verification) {
         this.metadata = metadata;
         this.verification = verification;
     }
@@ -44,7 +44,8 @@ final class TransactionCheck {
     /// @param then called once, now or later: with NONE when a batch of the producer may be
     ///   appended at once, otherwise with INVALID_PRODUCER_EPOCH, INVALID_TXN_STATE,
     ///   TRANSACTION_ABORTABLE or another error of the coordinator
-    void run(ProducerClaim claim, Partition partition, Client client, Consumer<Errors> then) {
+    public void run(
+            ProducerClaim claim, Partition partition, Client client, Consumer<Errors> then) {
         boolean adds = client == Client.LEAVES_ADDING;
         long producerId = claim.producerId();
         PartitionLog log = partition.log();

@@ -8,6 +8,5 @@
 /// 2. [MetadataApi], then [ProduceApi]: an answer from the metadata, and one that waits for
 ///    replicas.
 /// 3. [FetchApi] with [FetchRound], [FetchScope] and [FetchSession].
-/// 4. [GroupApis] and [ControllerApis]: the lists of the APIs that the group coordinator and the
-///    controller answer.
+/// 4. The packages `group`, `share`, `transaction`, `security` and `controller`.
 package dev.vitrine.broker.api;

@@ -2,7 +2,7 @@ package dev.vitrine.lesson.expression;
 
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.projection.snapshot.Snapshot;
-import dev.vitrine.workload.Ledger;
+import dev.vitrine.workload.ledger.Ledger;
 
 import org.jspecify.annotations.Nullable;
 

@@ -9,8 +9,8 @@ import dev.vitrine.projection.snapshot.QuorumStatus;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
-import dev.vitrine.workload.Ledger;
-import dev.vitrine.workload.RecordFate;
+import dev.vitrine.workload.ledger.Ledger;
+import dev.vitrine.workload.ledger.RecordFate;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package dev.vitrine.lesson.expression;
 
-import dev.vitrine.workload.TimedRecord;
+import dev.vitrine.workload.ledger.TimedRecord;
 
 import java.util.List;
 

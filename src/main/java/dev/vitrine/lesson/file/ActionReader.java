@@ -25,7 +25,6 @@ import dev.vitrine.workload.ConsumerPlan.Failures;
 import dev.vitrine.workload.ConsumerPlan.Output;
 import dev.vitrine.workload.ConsumerPlan.Share;
 import dev.vitrine.workload.CountingTopology;
-import dev.vitrine.workload.Filling;
 import dev.vitrine.workload.HandRecord;
 import dev.vitrine.workload.NewOffsets;
 import dev.vitrine.workload.NewOffsets.Position;
@@ -33,6 +32,7 @@ import dev.vitrine.workload.ProducerPlan;
 import dev.vitrine.workload.TransactionCall;
 import dev.vitrine.workload.UtcTime;
 import dev.vitrine.workload.WorkloadException;
+import dev.vitrine.workload.ledger.Filling;
 
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.producer.ProducerConfig;

@@ -22,11 +22,11 @@ import dev.vitrine.workload.ConsumerPlan;
 import dev.vitrine.workload.ConsumerPlan.Commit;
 import dev.vitrine.workload.ConsumerPlan.CountsBy;
 import dev.vitrine.workload.ConsumerPlan.Share;
-import dev.vitrine.workload.Filling;
 import dev.vitrine.workload.HandRecord;
 import dev.vitrine.workload.LessonProducer;
 import dev.vitrine.workload.ProducerPlan;
 import dev.vitrine.workload.TransactionCall;
+import dev.vitrine.workload.ledger.Filling;
 
 import java.util.List;
 import java.util.stream.Stream;

@@ -3,7 +3,7 @@ package dev.vitrine.lesson.file;
 import dev.vitrine.lesson.file.ZipArchive.Packed;
 import dev.vitrine.lesson.json.JsonFile;
 import dev.vitrine.lesson.json.LessonFileException;
-import dev.vitrine.live.TemporaryFolders;
+import dev.vitrine.live.files.TemporaryFolders;
 
 import java.io.IOException;
 import java.io.InputStream;

@@ -2,7 +2,7 @@ package dev.vitrine.lesson.file;
 
 import dev.vitrine.lesson.json.JsonFile;
 import dev.vitrine.lesson.json.LessonFileException;
-import dev.vitrine.live.FileErrors;
+import dev.vitrine.live.files.FileErrors;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,12 +2,12 @@ package dev.vitrine.projection.cause;
 
 import dev.vitrine.event.Event;
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.projection.fold.SettingsFold;
+import dev.vitrine.projection.fold.TopicsFold;
 import dev.vitrine.projection.snapshot.ClusterChange;
 import dev.vitrine.projection.snapshot.Copyable;
 import dev.vitrine.projection.snapshot.Obstacles;
-import dev.vitrine.projection.snapshot.SettingsFold;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
-import dev.vitrine.projection.snapshot.TopicsFold;
 
 import java.util.List;
 import java.util.function.Supplier;

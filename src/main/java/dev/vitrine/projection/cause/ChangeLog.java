@@ -2,11 +2,11 @@ package dev.vitrine.projection.cause;
 
 import dev.vitrine.event.Reason;
 import dev.vitrine.event.ReasonText;
+import dev.vitrine.projection.fold.RingBuffer;
 import dev.vitrine.projection.snapshot.ChangeEffect;
 import dev.vitrine.projection.snapshot.ClusterChange;
 import dev.vitrine.projection.snapshot.ClusterChange.Kind;
 import dev.vitrine.projection.snapshot.Copyable;
-import dev.vitrine.projection.snapshot.RingBuffer;
 import dev.vitrine.projection.snapshot.SnapshotLimits;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.text.Message;

@@ -7,14 +7,14 @@ import dev.vitrine.event.TopicPartition;
 import dev.vitrine.fault.Route;
 import dev.vitrine.projection.cause.ErrorTable.Row;
 import dev.vitrine.projection.cause.ErrorTable.Target;
-import dev.vitrine.projection.snapshot.ClientsFold;
+import dev.vitrine.projection.fold.ClientsFold;
+import dev.vitrine.projection.fold.OpenRequests;
+import dev.vitrine.projection.fold.SettingsFold;
 import dev.vitrine.projection.snapshot.ClusterChange;
 import dev.vitrine.projection.snapshot.ClusterChange.Kind;
 import dev.vitrine.projection.snapshot.Copyable;
 import dev.vitrine.projection.snapshot.NumberedName;
 import dev.vitrine.projection.snapshot.OffsetsTopic;
-import dev.vitrine.projection.snapshot.OpenRequests;
-import dev.vitrine.projection.snapshot.SettingsFold;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.text.Message;
 

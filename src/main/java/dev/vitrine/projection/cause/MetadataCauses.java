@@ -5,12 +5,12 @@ import dev.vitrine.event.Event.PartitionChanged;
 import dev.vitrine.event.Reason;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.projection.cause.ChangeKey.Newest;
+import dev.vitrine.projection.fold.SettingsFold;
 import dev.vitrine.projection.snapshot.ChangeEffect;
 import dev.vitrine.projection.snapshot.ClusterChange;
 import dev.vitrine.projection.snapshot.ClusterChange.Kind;
 import dev.vitrine.projection.snapshot.ConfigResource;
 import dev.vitrine.projection.snapshot.Copyable;
-import dev.vitrine.projection.snapshot.SettingsFold;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.text.Message;
 

@@ -3,11 +3,11 @@ package dev.vitrine.projection.cause;
 import dev.vitrine.event.Event.PartitionChanged;
 import dev.vitrine.event.Reason;
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.projection.fold.TopicsFold;
 import dev.vitrine.projection.snapshot.ChangeEffect;
 import dev.vitrine.projection.snapshot.ClusterChange;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Subject;
-import dev.vitrine.projection.snapshot.TopicsFold;
 import dev.vitrine.text.Message;
 
 import org.jspecify.annotations.Nullable;

@@ -2,9 +2,9 @@ package dev.vitrine.projection.cause;
 
 import dev.vitrine.event.Event;
 import dev.vitrine.event.Reason;
+import dev.vitrine.projection.fold.SettingsFold;
 import dev.vitrine.projection.snapshot.Copyable;
 import dev.vitrine.projection.snapshot.RequestApi;
-import dev.vitrine.projection.snapshot.SettingsFold;
 import dev.vitrine.projection.snapshot.SnapshotLimits;
 import dev.vitrine.projection.snapshot.Timeouts;
 import dev.vitrine.projection.snapshot.Timeouts.Kind;

@@ -3,11 +3,11 @@ package dev.vitrine.projection.invariant;
 import dev.vitrine.event.Event;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.fault.Fault;
+import dev.vitrine.projection.fold.SettingsFold;
+import dev.vitrine.projection.fold.TopicsFold;
 import dev.vitrine.projection.snapshot.Copyable;
 import dev.vitrine.projection.snapshot.FaultText;
-import dev.vitrine.projection.snapshot.SettingsFold;
 import dev.vitrine.projection.snapshot.Subject;
-import dev.vitrine.projection.snapshot.TopicsFold;
 import dev.vitrine.text.Message;
 
 import org.jspecify.annotations.Nullable;

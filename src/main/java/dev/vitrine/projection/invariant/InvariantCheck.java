@@ -1,11 +1,11 @@
 package dev.vitrine.projection.invariant;
 
 import dev.vitrine.event.Event;
+import dev.vitrine.projection.fold.RingBuffer;
 import dev.vitrine.projection.snapshot.Copyable;
 import dev.vitrine.projection.snapshot.InvariantResult;
 import dev.vitrine.projection.snapshot.InvariantResult.Exempt;
 import dev.vitrine.projection.snapshot.InvariantResult.Violation;
-import dev.vitrine.projection.snapshot.RingBuffer;
 import dev.vitrine.projection.snapshot.SnapshotLimits;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.text.Message;

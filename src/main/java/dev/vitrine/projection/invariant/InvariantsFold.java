@@ -1,9 +1,9 @@
 package dev.vitrine.projection.invariant;
 
 import dev.vitrine.event.Event;
+import dev.vitrine.projection.fold.SettingsFold;
 import dev.vitrine.projection.snapshot.Copyable;
 import dev.vitrine.projection.snapshot.InvariantResult;
-import dev.vitrine.projection.snapshot.SettingsFold;
 
 import org.jspecify.annotations.Nullable;
 

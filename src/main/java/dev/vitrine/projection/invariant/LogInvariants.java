@@ -2,9 +2,9 @@ package dev.vitrine.projection.invariant;
 
 import dev.vitrine.event.Event;
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.projection.fold.TopicsFold;
 import dev.vitrine.projection.snapshot.Copyable;
 import dev.vitrine.projection.snapshot.Subject;
-import dev.vitrine.projection.snapshot.TopicsFold;
 import dev.vitrine.text.Message;
 
 import org.jspecify.annotations.Nullable;

@@ -2,8 +2,8 @@ package dev.vitrine.projection.invariant;
 
 import dev.vitrine.event.Event;
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.projection.fold.TopicsFold;
 import dev.vitrine.projection.snapshot.Subject;
-import dev.vitrine.projection.snapshot.TopicsFold;
 import dev.vitrine.text.Message;
 
 import java.util.List;

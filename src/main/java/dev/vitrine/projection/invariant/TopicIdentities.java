@@ -2,8 +2,8 @@ package dev.vitrine.projection.invariant;
 
 import dev.vitrine.event.Event;
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.projection.fold.TopicsFold;
 import dev.vitrine.projection.snapshot.Copyable;
-import dev.vitrine.projection.snapshot.TopicsFold;
 
 import java.util.Map;
 import java.util.TreeMap;

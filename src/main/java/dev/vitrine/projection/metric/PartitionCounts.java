@@ -1,10 +1,10 @@
 package dev.vitrine.projection.metric;
 
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.projection.fold.SettingsFold;
+import dev.vitrine.projection.fold.TopicsFold;
 import dev.vitrine.projection.snapshot.Copyable;
-import dev.vitrine.projection.snapshot.SettingsFold;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
-import dev.vitrine.projection.snapshot.TopicsFold;
 
 import java.util.HashMap;
 import java.util.LinkedHashSet;

@@ -1,10 +1,10 @@
 package dev.vitrine.projection.metric;
 
 import dev.vitrine.event.Event;
+import dev.vitrine.projection.fold.RingBuffer;
 import dev.vitrine.projection.snapshot.Copyable;
 import dev.vitrine.projection.snapshot.Metrics.Second;
 import dev.vitrine.projection.snapshot.RequestApi;
-import dev.vitrine.projection.snapshot.RingBuffer;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.projection.snapshot.SnapshotLimits;
 

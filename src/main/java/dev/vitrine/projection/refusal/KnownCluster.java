@@ -5,8 +5,8 @@ import dev.vitrine.config.Setting;
 import dev.vitrine.event.Event;
 import dev.vitrine.event.Reason;
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.projection.fold.SettingsFold;
 import dev.vitrine.projection.snapshot.Copyable;
-import dev.vitrine.projection.snapshot.SettingsFold;
 import dev.vitrine.projection.snapshot.SnapshotLimits;
 
 import java.util.HashMap;

@@ -3,7 +3,7 @@ package dev.vitrine.projection.refusal;
 import dev.vitrine.event.AclRule;
 import dev.vitrine.event.Event;
 import dev.vitrine.event.Reason;
-import dev.vitrine.projection.snapshot.ClientsFold;
+import dev.vitrine.projection.fold.ClientsFold;
 import dev.vitrine.projection.snapshot.Copyable;
 import dev.vitrine.projection.snapshot.Denial;
 import dev.vitrine.projection.snapshot.SnapshotLimits;

@@ -31,7 +31,7 @@ public record Batching(List<LingeringBatch> lingering, Costs costs, Costs before
     }
 
     /// Follows one run of a producer.
-    static final class Fold implements Copyable {
+    public static final class Fold implements Copyable {
         private long acknowledgedBefore;
         private long acknowledged;
         private long requests;
@@ -39,7 +39,7 @@ public record Batching(List<LingeringBatch> lingering, Costs costs, Costs before
         private Batching view = NONE;
 
         /// The producer has started again. It continues its totals.
-        void continueAfter(Fold earlier) {
+        public void continueAfter(Fold earlier) {
             acknowledgedBefore = earlier.acknowledged;
             acknowledged = earlier.acknowledged;
             Batching was = earlier.view;
@@ -48,12 +48,12 @@ public record Batching(List<LingeringBatch> lingering, Costs costs, Costs before
                             List.of(), Costs.NONE, was.costs.isKnown() ? was.costs : was.before);
         }
 
-        void requested(Event.RequestReceived produce) {
+        public void requested(Event.RequestReceived produce) {
             requests++;
             bytes += produce.bytes();
         }
 
-        void progressed(Event.ProducerProgressed event) {
+        public void progressed(Event.ProducerProgressed event) {
             Costs costs = view.costs;
             if (event.acknowledged() > acknowledged) {
                 acknowledged = event.acknowledged();
@@ -64,7 +64,7 @@ public record Batching(List<LingeringBatch> lingering, Costs costs, Costs before
             view = new Batching(event.lingering(), costs, view.before);
         }
 
-        Batching view() {
+        public Batching view() {
             return view;
         }
     }

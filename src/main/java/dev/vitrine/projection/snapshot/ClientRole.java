@@ -3,7 +3,7 @@ package dev.vitrine.projection.snapshot;
 import dev.vitrine.event.Event;
 
 /// What kind of client sends a request.
-enum ClientRole {
+public enum ClientRole {
     /// Every client asks for versions and metadata.
     UNKNOWN,
     /// It asks for a group's coordinator or for offsets. Admin clients do that too.
@@ -12,7 +12,7 @@ enum ClientRole {
     PRODUCER,
     ADMIN;
 
-    static ClientRole of(Event.RequestReceived request) {
+    public static ClientRole of(Event.RequestReceived request) {
         Event.Sender sender = request.sender();
         return switch (RequestApi.of(request.api())) {
             case PRODUCE,
@@ -58,12 +58,12 @@ enum ClientRole {
         };
     }
 
-    boolean isCertain() {
+    public boolean isCertain() {
         return this != UNKNOWN && this != PROBABLY_CONSUMER;
     }
 
     /// What is known after another request. A certain role stays.
-    ClientRole then(ClientRole next) {
+    public ClientRole then(ClientRole next) {
         return isCertain() || next == UNKNOWN ? this : next;
     }
 }

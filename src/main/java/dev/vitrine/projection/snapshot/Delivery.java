@@ -81,7 +81,7 @@ public record Delivery(
             return number > 1;
         }
 
-        Attempt with(Result next, String itsError) {
+        public Attempt with(Result next, String itsError) {
             return new Attempt(
                     node,
                     partitions,
@@ -99,15 +99,15 @@ public record Delivery(
                     node, partitions, result, itsError, number, leader, storedAt, isInjected);
         }
 
-        Attempt asTry(int other) {
+        public Attempt asTry(int other) {
             return new Attempt(node, partitions, result, error, other, leader, storedAt, injected);
         }
 
-        Attempt ledBy(int other) {
+        public Attempt ledBy(int other) {
             return new Attempt(node, partitions, result, error, number, other, storedAt, injected);
         }
 
-        Attempt knownAt(long offset) {
+        public Attempt knownAt(long offset) {
             return new Attempt(node, partitions, result, error, number, leader, offset, injected);
         }
     }

@@ -41,12 +41,12 @@ public record FaultText(IntFunction<Message> names) {
 
     /// Whether other events report the same: a node reports its own end and pause, and that a frame
     /// is dropped.
-    boolean hasOwnEvent(Fault fault) {
+    public boolean hasOwnEvent(Fault fault) {
         return fault.description(names).hasOwnEvent();
     }
 
     /// A repair has the severity `GOOD`.
-    Severity severity(Fault fault) {
+    public Severity severity(Fault fault) {
         return fault.description(names).isRepair() ? Severity.GOOD : Severity.WARNING;
     }
 

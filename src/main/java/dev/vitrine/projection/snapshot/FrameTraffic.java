@@ -16,7 +16,7 @@ import java.util.List;
 ///   [SnapshotLimits#PARKED_MAX]
 /// @param more how many more frames wait
 /// @param swallowed the frames that were dropped last, oldest first, at most
-///   [FrameTrafficFold#SWALLOWED_MAX]
+///   `FrameTrafficFold.SWALLOWED_MAX`
 /// @param dates the wall clock dates
 /// @param faults the faults of links that are in effect
 public record FrameTraffic(
@@ -27,7 +27,7 @@ public record FrameTraffic(
         List<Swallowed> swallowed,
         Dates dates,
         Links faults) {
-    static final FrameTraffic CLEAR =
+    public static final FrameTraffic CLEAR =
             new FrameTraffic(false, 1, List.of(), 0, List.of(), Dates.NONE, Links.CLEAR);
 
     /// A frame that was dropped, together with its connection. Both ends see only a broken

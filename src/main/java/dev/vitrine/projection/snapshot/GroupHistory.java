@@ -134,7 +134,7 @@ public record GroupHistory(
         }
 
         /// Adds what arrived after its end. Members learn the result later than their coordinator.
-        Rebalance andLate(int syncs, long moreUnownedMs) {
+        public Rebalance andLate(int syncs, long moreUnownedMs) {
             return new Rebalance(
                     generation,
                     fromMs,

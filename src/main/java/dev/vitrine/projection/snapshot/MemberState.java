@@ -5,7 +5,7 @@ import dev.vitrine.event.Event;
 import java.util.Arrays;
 
 /// How far a member of the consumer protocol has come towards its target assignment (KIP-848).
-enum MemberState {
+public enum MemberState {
     STABLE,
     /// It must give up partitions before it gets others.
     UNREVOKED_PARTITIONS,
@@ -13,7 +13,7 @@ enum MemberState {
     UNRELEASED_PARTITIONS,
     UNKNOWN;
 
-    static MemberState of(Event.MemberReconciled event) {
+    public static MemberState of(Event.MemberReconciled event) {
         return Arrays.stream(values())
                 .filter(state -> state.name().equals(event.state()))
                 .findFirst()

@@ -15,7 +15,7 @@ public final class NumberedName {
         return LinkEnd.ofClient(clientIdOf(name));
     }
 
-    static String clientIdOf(String name) {
+    public static String clientIdOf(String name) {
         return NUMBER.matcher(name).replaceFirst("");
     }
 }

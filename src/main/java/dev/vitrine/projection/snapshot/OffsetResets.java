@@ -15,16 +15,16 @@ public record OffsetResets(int refused, List<Rewind> rewinds) implements Copyabl
     /// A committed offset that was moved back while the group had no members, and is still there.
     public record Rewind(TopicPartition id, long from, long to) implements Copyable {}
 
-    OffsetResets andRefusal() {
+    public OffsetResets andRefusal() {
         return new OffsetResets(refused + 1, rewinds);
     }
 
-    OffsetResets and(Rewind rewind) {
+    public OffsetResets and(Rewind rewind) {
         Stream<Rewind> others = without(rewind.id()).rewinds.stream();
         return new OffsetResets(refused, Stream.concat(others, Stream.of(rewind)).toList());
     }
 
-    OffsetResets without(TopicPartition id) {
+    public OffsetResets without(TopicPartition id) {
         return rewinds.isEmpty()
                 ? this
                 : new OffsetResets(

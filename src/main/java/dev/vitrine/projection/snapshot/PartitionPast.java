@@ -35,7 +35,7 @@ public record PartitionPast(
     public record Write(String client, Range records) {}
 
     /// @param client empty for a marker, and if the request is not known
-    PartitionPast afterAppend(String client, Range records) {
+    public PartitionPast afterAppend(String client, Range records) {
         if (client.isEmpty() && writes.isEmpty()) {
             return this;
         }
@@ -60,18 +60,18 @@ public record PartitionPast(
         return new PartitionPast(hasUncleanLeader, caughtUp, wiped, formerLeader, List.copyOf(all));
     }
 
-    PartitionPast afterElection(boolean isUnclean, @Nullable FormerLeader former) {
+    public PartitionPast afterElection(boolean isUnclean, @Nullable FormerLeader former) {
         return new PartitionPast(isUnclean, caughtUp, wiped, former, writes);
     }
 
-    PartitionPast afterLeavingIsr(List<Integer> nodes) {
+    public PartitionPast afterLeavingIsr(List<Integer> nodes) {
         Map<Integer, Range> rest = new TreeMap<>(caughtUp);
         nodes.forEach(rest::remove);
         return new PartitionPast(
                 hasUncleanLeader, Collections.unmodifiableMap(rest), wiped, formerLeader, writes);
     }
 
-    PartitionPast afterCopying(int node, Range records) {
+    public PartitionPast afterCopying(int node, Range records) {
         Map<Integer, Range> all = new TreeMap<>(caughtUp);
         all.merge(
                 node,
@@ -82,7 +82,7 @@ public record PartitionPast(
                 hasUncleanLeader, Collections.unmodifiableMap(all), wiped, formerLeader, writes);
     }
 
-    PartitionPast afterWipe(int node) {
+    public PartitionPast afterWipe(int node) {
         Set<Integer> all = new TreeSet<>(wiped);
         all.add(node);
         return new PartitionPast(

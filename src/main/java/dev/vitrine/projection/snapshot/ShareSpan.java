@@ -38,7 +38,7 @@ public record ShareSpan(
                 event.lockedUntilMs());
     }
 
-    static ShareSpan loaded(ShareRange range) {
+    public static ShareSpan loaded(ShareRange range) {
         return new ShareSpan(
                 range.firstOffset(),
                 range.lastOffset() + 1,
@@ -68,13 +68,13 @@ public record ShareSpan(
         return size() == 1 ? Long.toString(from) : from + "–" + (to - 1);
     }
 
-    ShareSpan between(long first, long end) {
+    public ShareSpan between(long first, long end) {
         return new ShareSpan(
                 first, end, state, deliveries, change, memberId, client, lockedUntilMs);
     }
 
     /// Only the leader knew the lock, so the delivery does not count either.
-    ShareSpan withoutLeader() {
+    public ShareSpan withoutLeader() {
         return isLocked()
                 ? new ShareSpan(from, to, DeliveryState.AVAILABLE, deliveries - 1, null, "", "", -1)
                 : this;

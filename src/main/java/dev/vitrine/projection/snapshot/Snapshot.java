@@ -116,7 +116,7 @@ public record Snapshot(
         }
 
         /// After its registration, which gives the cluster its address.
-        NodeView registered(int port) {
+        public NodeView registered(int port) {
             return new NodeView(
                     id,
                     state,
@@ -139,7 +139,7 @@ public record Snapshot(
             return advertisedPort == brokerPort;
         }
 
-        NodeView withFenced(boolean now) {
+        public NodeView withFenced(boolean now) {
             return new NodeView(
                     id,
                     state,
@@ -157,7 +157,7 @@ public record Snapshot(
                     faults);
         }
 
-        NodeView withRole(Event.QuorumRole role, int itsTerm) {
+        public NodeView withRole(Event.QuorumRole role, int itsTerm) {
             return new NodeView(
                     id,
                     state,
@@ -175,7 +175,7 @@ public record Snapshot(
                     faults);
         }
 
-        NodeView withState(NodeState now, long atMs, String why) {
+        public NodeView withState(NodeState now, long atMs, String why) {
             return new NodeView(
                     id,
                     now,
@@ -193,7 +193,7 @@ public record Snapshot(
                     faults);
         }
 
-        NodeView withFaults(NodeFaults now) {
+        public NodeView withFaults(NodeFaults now) {
             return new NodeView(
                     id,
                     state,

@@ -11,7 +11,7 @@ import java.util.List;
 /// @param flow at most [SnapshotLimits#FLOWS_MAX]
 /// @param lives at most [SnapshotLimits#LIVES_MAX]
 public record Timeline(List<Beats> beats, List<Flow> flow, List<LifeChange> lives) {
-    static final Timeline EMPTY = new Timeline(List.of(), List.of(), List.of());
+    public static final Timeline EMPTY = new Timeline(List.of(), List.of(), List.of());
 
     /// A run of heartbeats or empty fetches. They are merged so that they do not displace other
     /// requests. Requests with an error are not merged.

@@ -23,7 +23,7 @@ public record TopicUse(
         List<String> writes,
         List<String> reads) {
     /// The topics that are kept for a client, in each direction. More are left out.
-    static final int TOPICS_MAX = SnapshotLimits.CLIENT_TOPICS_MAX;
+    public static final int TOPICS_MAX = SnapshotLimits.CLIENT_TOPICS_MAX;
 
     public boolean isForgotten() {
         return !id.equals(client);
@@ -34,7 +34,8 @@ public record TopicUse(
         return isForgotten() ? null : snapshot.client(client);
     }
 
-    TopicUse with(String otherId, String otherGroup, List<String> written, List<String> read) {
+    public TopicUse with(
+            String otherId, String otherGroup, List<String> written, List<String> read) {
         return new TopicUse(otherId, client, clientId, inApp, otherGroup, written, read);
     }
 }

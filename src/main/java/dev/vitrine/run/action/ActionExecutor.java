@@ -11,7 +11,7 @@ import dev.vitrine.lesson.json.Json;
 import dev.vitrine.live.Cluster;
 import dev.vitrine.live.ClusterException;
 import dev.vitrine.live.NodeStatus;
-import dev.vitrine.live.TimeLimit;
+import dev.vitrine.live.time.TimeLimit;
 import dev.vitrine.workload.Administrator;
 import dev.vitrine.workload.Administrator.Owner;
 import dev.vitrine.workload.ProducerPlan;

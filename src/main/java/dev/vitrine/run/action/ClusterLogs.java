@@ -6,10 +6,10 @@ import dev.vitrine.live.ClusterException;
 import dev.vitrine.live.LoggedRecord;
 import dev.vitrine.live.LoggedRecords;
 import dev.vitrine.live.Payload;
-import dev.vitrine.live.TimeLimit;
+import dev.vitrine.live.time.TimeLimit;
 import dev.vitrine.workload.Auditor;
-import dev.vitrine.workload.RecordId;
 import dev.vitrine.workload.Workload;
+import dev.vitrine.workload.ledger.RecordId;
 
 import org.jspecify.annotations.Nullable;
 

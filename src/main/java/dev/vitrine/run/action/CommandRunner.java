@@ -4,7 +4,7 @@ import dev.vitrine.lesson.Action;
 import dev.vitrine.live.Cluster;
 import dev.vitrine.live.ClusterException;
 import dev.vitrine.live.NodeStatus;
-import dev.vitrine.live.TimeLimit;
+import dev.vitrine.live.time.TimeLimit;
 import dev.vitrine.tools.CommandOutput;
 import dev.vitrine.tools.OutputLines;
 import dev.vitrine.tools.ToolException;

@@ -1,6 +1,6 @@
 package dev.vitrine.ui.common;
 
-import dev.vitrine.live.RetriedFiles;
+import dev.vitrine.live.files.RetriedFiles;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

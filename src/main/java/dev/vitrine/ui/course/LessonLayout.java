@@ -26,12 +26,12 @@ import dev.vitrine.ui.run.CurrentSession;
 import dev.vitrine.ui.run.Session;
 import dev.vitrine.ui.sides.SideHistory;
 import dev.vitrine.ui.sides.SidesLayout;
-import dev.vitrine.ui.stage.ReceivedRecords;
-import dev.vitrine.ui.stage.RecordContents;
-import dev.vitrine.ui.stage.RecordFlow;
-import dev.vitrine.ui.stage.StageAnswers;
 import dev.vitrine.ui.stage.StageLayout;
-import dev.vitrine.ui.stage.StageOptions;
+import dev.vitrine.ui.stage.content.ReceivedRecords;
+import dev.vitrine.ui.stage.content.RecordContents;
+import dev.vitrine.ui.stage.content.RecordFlow;
+import dev.vitrine.ui.stage.content.StageAnswers;
+import dev.vitrine.ui.stage.content.StageOptions;
 import dev.vitrine.ui.view.View;
 import dev.vitrine.ui.view.groups.GroupComparison;
 

@@ -6,7 +6,7 @@ import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.model.ChallengeModel.State;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.ReferenceModel;
-import dev.vitrine.ui.stage.NamedElements;
+import dev.vitrine.ui.stage.content.NamedElements;
 import dev.vitrine.ui.theme.Ink;
 
 import javafx.scene.input.MouseEvent;

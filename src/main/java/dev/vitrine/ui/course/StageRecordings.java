@@ -14,11 +14,11 @@ import dev.vitrine.ui.common.Commands;
 import dev.vitrine.ui.glossary.RecordedStages;
 import dev.vitrine.ui.model.Catalogue;
 import dev.vitrine.ui.model.Futures;
-import dev.vitrine.ui.stage.RecordContents;
-import dev.vitrine.workload.GroupPosition;
-import dev.vitrine.workload.LedgerPage;
-import dev.vitrine.workload.RecordFate;
-import dev.vitrine.workload.RecordId;
+import dev.vitrine.ui.stage.content.RecordContents;
+import dev.vitrine.workload.ledger.GroupPosition;
+import dev.vitrine.workload.ledger.LedgerPage;
+import dev.vitrine.workload.ledger.RecordFate;
+import dev.vitrine.workload.ledger.RecordId;
 
 import org.jspecify.annotations.Nullable;
 

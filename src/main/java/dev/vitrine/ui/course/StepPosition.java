@@ -4,7 +4,7 @@ import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Chapter;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.stage.StepNeeds;
+import dev.vitrine.ui.stage.content.StepNeeds;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -4,7 +4,7 @@ import dev.vitrine.fault.Fault;
 import dev.vitrine.run.RecordedMoment;
 import dev.vitrine.ui.run.RunSpan;
 import dev.vitrine.ui.run.RunView;
-import dev.vitrine.ui.stage.RecordFlow;
+import dev.vitrine.ui.stage.content.RecordFlow;
 
 import org.jspecify.annotations.Nullable;
 

@@ -2,7 +2,7 @@ package dev.vitrine.ui.export;
 
 import static dev.vitrine.text.Texts.say;
 
-import dev.vitrine.live.FileErrors;
+import dev.vitrine.live.files.FileErrors;
 import dev.vitrine.output.OutputKind;
 import dev.vitrine.ui.common.FilePrompt;
 import dev.vitrine.ui.common.Notifications;

@@ -16,7 +16,7 @@ import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.TextMeasure;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.log.LogDrawing;
-import dev.vitrine.ui.stage.RecordContents;
+import dev.vitrine.ui.stage.content.RecordContents;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 

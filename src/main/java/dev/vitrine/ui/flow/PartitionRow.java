@@ -30,7 +30,7 @@ import dev.vitrine.ui.log.OffsetWindow;
 import dev.vitrine.ui.log.RecordText;
 import dev.vitrine.ui.log.ReplicaRole;
 import dev.vitrine.ui.log.Signs;
-import dev.vitrine.ui.stage.ClientColours;
+import dev.vitrine.ui.stage.content.ClientColours;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 

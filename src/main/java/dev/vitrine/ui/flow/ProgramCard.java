@@ -13,8 +13,8 @@ import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.draw.TextStyle;
-import dev.vitrine.ui.stage.ClientColours;
-import dev.vitrine.ui.stage.ClientIcon;
+import dev.vitrine.ui.stage.content.ClientColours;
+import dev.vitrine.ui.stage.part.ClientIcon;
 import dev.vitrine.ui.theme.Ink;
 
 import org.jspecify.annotations.Nullable;

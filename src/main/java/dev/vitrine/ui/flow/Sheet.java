@@ -7,7 +7,7 @@ import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.DrawingInput;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.TextStyle;
-import dev.vitrine.ui.stage.RecordContents;
+import dev.vitrine.ui.stage.content.RecordContents;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 

@@ -8,8 +8,8 @@ import dev.vitrine.ui.draw.DrawingInput;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.FontMeasure;
 import dev.vitrine.ui.draw.Shape;
-import dev.vitrine.ui.stage.NamedElements;
 import dev.vitrine.ui.stage.StageLayout;
+import dev.vitrine.ui.stage.content.NamedElements;
 import dev.vitrine.ui.theme.Theme;
 
 import java.util.List;

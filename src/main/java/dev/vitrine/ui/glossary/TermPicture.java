@@ -45,7 +45,7 @@ import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.ViewDirective.Target;
 import dev.vitrine.projection.snapshot.Snapshot.Range;
 import dev.vitrine.projection.snapshot.Subject;
-import dev.vitrine.ui.stage.StageOptions;
+import dev.vitrine.ui.stage.content.StageOptions;
 
 import org.jspecify.annotations.Nullable;
 

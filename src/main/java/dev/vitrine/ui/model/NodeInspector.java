@@ -2,13 +2,13 @@ package dev.vitrine.ui.model;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.projection.fold.TopicsFold;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.NodeState;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.projection.snapshot.Snapshot.Severity;
-import dev.vitrine.projection.snapshot.TopicsFold;
 import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.model.Inspection.Detail;
 import dev.vitrine.ui.model.Inspection.Table;

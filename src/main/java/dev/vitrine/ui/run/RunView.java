@@ -20,8 +20,8 @@ import dev.vitrine.ui.model.WindowModel;
 import dev.vitrine.ui.panel.RunSlider;
 import dev.vitrine.ui.panel.TimeBar;
 import dev.vitrine.ui.sides.SidesLayout;
-import dev.vitrine.ui.stage.RecordContents;
 import dev.vitrine.ui.stage.StageLayout;
+import dev.vitrine.ui.stage.content.RecordContents;
 import dev.vitrine.ui.view.logs.StageRecords;
 import dev.vitrine.workload.ReceivedRecord;
 

@@ -6,7 +6,7 @@ import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.run.action.ActionLog;
 import dev.vitrine.ui.sides.SideHistory;
 import dev.vitrine.ui.sides.SidesLayout;
-import dev.vitrine.ui.stage.ReceivedRecords;
+import dev.vitrine.ui.stage.content.ReceivedRecords;
 
 import java.util.HashMap;
 import java.util.List;

@@ -21,11 +21,11 @@ import dev.vitrine.ui.model.Forms;
 import dev.vitrine.workload.Administrator;
 import dev.vitrine.workload.Auditor;
 import dev.vitrine.workload.ConsumerPlan;
-import dev.vitrine.workload.Ledger;
 import dev.vitrine.workload.LessonProducer;
 import dev.vitrine.workload.ProducerPlan;
 import dev.vitrine.workload.Workload;
 import dev.vitrine.workload.WorkloadException;
+import dev.vitrine.workload.ledger.Ledger;
 
 import org.jspecify.annotations.Nullable;
 

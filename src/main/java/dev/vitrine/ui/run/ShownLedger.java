@@ -2,8 +2,8 @@ package dev.vitrine.ui.run;
 
 import dev.vitrine.run.RunData;
 import dev.vitrine.ui.view.ledger.LedgerPort;
-import dev.vitrine.workload.Ledger;
-import dev.vitrine.workload.RecordFate;
+import dev.vitrine.workload.ledger.Ledger;
+import dev.vitrine.workload.ledger.RecordFate;
 
 import org.jspecify.annotations.Nullable;
 

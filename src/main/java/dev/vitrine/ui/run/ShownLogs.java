@@ -7,10 +7,10 @@ import dev.vitrine.run.LogRange;
 import dev.vitrine.run.RecordedRun;
 import dev.vitrine.run.RunData;
 import dev.vitrine.ui.view.logs.LogPort;
-import dev.vitrine.workload.GroupPosition;
-import dev.vitrine.workload.ReadRun;
-import dev.vitrine.workload.RecordFate;
-import dev.vitrine.workload.RecordId;
+import dev.vitrine.workload.ledger.GroupPosition;
+import dev.vitrine.workload.ledger.ReadRun;
+import dev.vitrine.workload.ledger.RecordFate;
+import dev.vitrine.workload.ledger.RecordId;
 
 import org.jspecify.annotations.Nullable;
 

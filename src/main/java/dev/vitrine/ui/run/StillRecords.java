@@ -4,7 +4,7 @@ import dev.vitrine.live.ClusterException;
 import dev.vitrine.run.LogRange;
 import dev.vitrine.run.RunData;
 import dev.vitrine.ui.draw.Drawing;
-import dev.vitrine.ui.stage.RecordContents;
+import dev.vitrine.ui.stage.content.RecordContents;
 import dev.vitrine.ui.view.logs.StageRecords;
 
 import java.time.Duration;

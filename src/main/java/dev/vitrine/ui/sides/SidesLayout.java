@@ -15,9 +15,9 @@ import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.TextMeasure;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.log.RecordLink;
-import dev.vitrine.ui.stage.ReceivedRecords;
-import dev.vitrine.ui.stage.RecordContents;
 import dev.vitrine.ui.stage.StageLayout;
+import dev.vitrine.ui.stage.content.ReceivedRecords;
+import dev.vitrine.ui.stage.content.RecordContents;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 

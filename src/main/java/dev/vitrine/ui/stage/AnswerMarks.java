@@ -14,6 +14,10 @@ import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.sign.Callout;
+import dev.vitrine.ui.stage.content.NamedElements;
+import dev.vitrine.ui.stage.content.StageAnswers;
+import dev.vitrine.ui.stage.geometry.RecordMeasures;
+import dev.vitrine.ui.stage.row.OffsetPlaces;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 

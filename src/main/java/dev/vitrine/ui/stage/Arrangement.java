@@ -5,6 +5,10 @@ import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.DrawingInput;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.grid.ZoomLevel;
+import dev.vitrine.ui.stage.broker.CardHeader;
+import dev.vitrine.ui.stage.broker.ReplicaShape;
+import dev.vitrine.ui.stage.content.StageContent;
+import dev.vitrine.ui.stage.wire.Routes;
 
 import java.util.List;
 
@@ -40,7 +44,7 @@ sealed interface Arrangement permits CardStage, GridStage, FlowStage {
     /// Draws the requests that wait in the network. Some of them move.
     default void drawHeld(DrawingBuilder drawing, DrawingInput input) {}
 
-    /// @param pointedOut the elements of [Rings]
+    /// @param pointedOut the elements of `Rings`
     default Dimming dimming(List<DrawnElement> pointedOut, List<DrawnElement> elements) {
         return Dimming.of(pointedOut, elements, content(), List.of(), 0);
     }

@@ -4,6 +4,20 @@ import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.ui.draw.TextMeasure;
 import dev.vitrine.ui.grid.ZoomLevel;
+import dev.vitrine.ui.stage.client.ReplicaList;
+import dev.vitrine.ui.stage.content.BatchSigns;
+import dev.vitrine.ui.stage.content.Exchange;
+import dev.vitrine.ui.stage.content.Outlook;
+import dev.vitrine.ui.stage.content.ReaderRoom;
+import dev.vitrine.ui.stage.content.StageContent;
+import dev.vitrine.ui.stage.content.StepNeeds;
+import dev.vitrine.ui.stage.geometry.ExploredLevels;
+import dev.vitrine.ui.stage.geometry.RecordMeasures;
+import dev.vitrine.ui.stage.geometry.RowMeasures;
+import dev.vitrine.ui.stage.geometry.StageGeometry;
+import dev.vitrine.ui.stage.wire.ExchangeLanes;
+import dev.vitrine.ui.stage.wire.RefusedLines;
+import dev.vitrine.ui.stage.wire.RequestBarriers;
 
 import org.jspecify.annotations.Nullable;
 

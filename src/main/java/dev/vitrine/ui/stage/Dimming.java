@@ -9,6 +9,8 @@ import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.stage.content.Pulsing;
+import dev.vitrine.ui.stage.content.StageContent;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 
@@ -45,7 +47,7 @@ record Dimming(List<Box> bright, List<Shape> grounds) {
         return Stream.concat(pointedOut.stream(), topics).toList();
     }
 
-    /// @param pointedOut the elements of [Rings]
+    /// @param pointedOut the elements of `Rings`
     /// @param elements all those of the cards
     /// @param cards those whose rows are `pitch` high; none in the grid
     static Dimming of(

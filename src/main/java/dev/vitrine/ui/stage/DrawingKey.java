@@ -15,6 +15,8 @@ import dev.vitrine.ui.draw.DrawingInput;
 import dev.vitrine.ui.draw.RecordHighlight;
 import dev.vitrine.ui.grid.ZoomLevel;
 import dev.vitrine.ui.log.Truncation;
+import dev.vitrine.ui.stage.client.StaleBadge;
+import dev.vitrine.ui.stage.part.Countdowns;
 import dev.vitrine.ui.theme.Palette;
 
 import org.jspecify.annotations.Nullable;

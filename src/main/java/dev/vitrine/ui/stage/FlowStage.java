@@ -13,6 +13,16 @@ import dev.vitrine.ui.log.LogDrawing;
 import dev.vitrine.ui.sign.LogSite;
 import dev.vitrine.ui.sign.Note;
 import dev.vitrine.ui.sign.Place;
+import dev.vitrine.ui.stage.client.ClientState;
+import dev.vitrine.ui.stage.content.Highlight;
+import dev.vitrine.ui.stage.content.NamedElements;
+import dev.vitrine.ui.stage.content.RecordContents;
+import dev.vitrine.ui.stage.content.StageClient;
+import dev.vitrine.ui.stage.content.StageContent;
+import dev.vitrine.ui.stage.part.ClientPlaces;
+import dev.vitrine.ui.stage.part.TurnButtons;
+import dev.vitrine.ui.stage.rule.SignRules;
+import dev.vitrine.ui.stage.wire.Routes;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 

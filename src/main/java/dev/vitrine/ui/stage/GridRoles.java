@@ -11,6 +11,9 @@ import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.sign.Note;
 import dev.vitrine.ui.sign.Note.Look;
+import dev.vitrine.ui.stage.content.Replication;
+import dev.vitrine.ui.stage.content.StageContent;
+import dev.vitrine.ui.stage.content.StageOptions;
 import dev.vitrine.ui.theme.Ink;
 
 import java.util.ArrayList;

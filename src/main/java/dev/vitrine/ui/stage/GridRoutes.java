@@ -3,6 +3,7 @@ package dev.vitrine.ui.stage;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.ui.draw.Route;
 import dev.vitrine.ui.grid.GridWires;
+import dev.vitrine.ui.stage.wire.Routes;
 
 import org.jspecify.annotations.Nullable;
 

@@ -3,6 +3,7 @@ package dev.vitrine.ui.stage;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.ui.draw.DrawingInput;
 import dev.vitrine.ui.grid.ZoomLevel;
+import dev.vitrine.ui.stage.content.RecordFlow;
 
 import org.jspecify.annotations.Nullable;
 

@@ -8,6 +8,9 @@ import dev.vitrine.ui.draw.TakenPlaces;
 import dev.vitrine.ui.draw.TextMeasure;
 import dev.vitrine.ui.sign.Callout;
 import dev.vitrine.ui.sign.Placer;
+import dev.vitrine.ui.stage.content.Highlight;
+import dev.vitrine.ui.stage.content.RecordContents;
+import dev.vitrine.ui.stage.content.StageContent;
 
 /// The layers of the stage at rest, and the placer that knows them all.
 ///

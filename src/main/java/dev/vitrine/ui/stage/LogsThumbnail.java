@@ -22,6 +22,9 @@ import dev.vitrine.ui.log.LogTrack;
 import dev.vitrine.ui.log.OffsetWindow;
 import dev.vitrine.ui.log.ReplicaRole;
 import dev.vitrine.ui.log.Signs;
+import dev.vitrine.ui.stage.content.RecordContents;
+import dev.vitrine.ui.stage.content.StageContent;
+import dev.vitrine.ui.stage.content.StageOptions;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 

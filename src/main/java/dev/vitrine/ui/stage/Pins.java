@@ -12,6 +12,8 @@ import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.sign.Callout;
+import dev.vitrine.ui.stage.content.NamedElements;
+import dev.vitrine.ui.stage.content.StageContent;
 import dev.vitrine.ui.theme.Ink;
 
 import java.util.List;

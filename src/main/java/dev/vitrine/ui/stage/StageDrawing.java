@@ -13,6 +13,17 @@ import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.TextMeasure;
 import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.stage.content.Highlight;
+import dev.vitrine.ui.stage.content.NamedElements;
+import dev.vitrine.ui.stage.content.Pulsing;
+import dev.vitrine.ui.stage.content.RecordContents;
+import dev.vitrine.ui.stage.content.RecordFlow;
+import dev.vitrine.ui.stage.content.StageContent;
+import dev.vitrine.ui.stage.content.StageOptions;
+import dev.vitrine.ui.stage.part.Rings;
+import dev.vitrine.ui.stage.wire.HeldFrames;
+import dev.vitrine.ui.stage.wire.RecordDots;
+import dev.vitrine.ui.stage.wire.RequestDots;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 

@@ -3,6 +3,7 @@ package dev.vitrine.ui.stage;
 import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawingInput;
 import dev.vitrine.ui.draw.TextMeasure;
+import dev.vitrine.ui.stage.content.RecordFlow;
 
 import org.jspecify.annotations.Nullable;
 

@@ -26,6 +26,16 @@ import dev.vitrine.ui.log.ReplicaRole;
 import dev.vitrine.ui.log.Signs;
 import dev.vitrine.ui.log.Truncation;
 import dev.vitrine.ui.sign.Note;
+import dev.vitrine.ui.stage.broker.BrokerCards;
+import dev.vitrine.ui.stage.broker.CardRows;
+import dev.vitrine.ui.stage.client.ReplicaList;
+import dev.vitrine.ui.stage.content.Highlight;
+import dev.vitrine.ui.stage.content.RecordContents;
+import dev.vitrine.ui.stage.content.Replication;
+import dev.vitrine.ui.stage.content.StageContent;
+import dev.vitrine.ui.stage.geometry.LogScroll;
+import dev.vitrine.ui.stage.row.StageLogs;
+import dev.vitrine.ui.stage.rule.SignRules;
 
 import org.jspecify.annotations.Nullable;
 

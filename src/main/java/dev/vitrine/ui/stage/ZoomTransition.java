@@ -5,6 +5,8 @@ import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawingInput;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.TextMeasure;
+import dev.vitrine.ui.stage.broker.CardHeader;
+import dev.vitrine.ui.stage.broker.ReplicaShape;
 import dev.vitrine.ui.theme.Tint;
 
 import java.util.ArrayList;

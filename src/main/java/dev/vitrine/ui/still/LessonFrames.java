@@ -16,7 +16,7 @@ import dev.vitrine.ui.film.RunPart;
 import dev.vitrine.ui.run.RunSpan;
 import dev.vitrine.ui.run.StillRecords;
 import dev.vitrine.ui.sides.SidesLayout;
-import dev.vitrine.ui.stage.RecordContents;
+import dev.vitrine.ui.stage.content.RecordContents;
 
 import org.jspecify.annotations.Nullable;
 

@@ -24,8 +24,8 @@ import dev.vitrine.ui.run.StillRecords;
 import dev.vitrine.ui.sides.SideHistory;
 import dev.vitrine.ui.sides.SidesLayout;
 import dev.vitrine.ui.stage.StageLayout;
-import dev.vitrine.ui.stage.StageOptions;
-import dev.vitrine.ui.stage.StepNeeds;
+import dev.vitrine.ui.stage.content.StageOptions;
+import dev.vitrine.ui.stage.content.StepNeeds;
 import dev.vitrine.ui.theme.Palette;
 import dev.vitrine.ui.theme.Theme;
 

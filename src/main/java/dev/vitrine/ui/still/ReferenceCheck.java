@@ -14,7 +14,7 @@ import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.draw.HeadlessDrawing;
 import dev.vitrine.ui.model.ShownQuestion;
 import dev.vitrine.ui.stage.AnswerMarks;
-import dev.vitrine.ui.stage.NamedElements;
+import dev.vitrine.ui.stage.content.NamedElements;
 import dev.vitrine.ui.still.LessonScreenshots.Format;
 import dev.vitrine.ui.theme.Theme;
 

@@ -2,7 +2,7 @@ package dev.vitrine.ui.still;
 
 import dev.vitrine.lesson.Guidance;
 import dev.vitrine.lesson.challenge.Activity;
-import dev.vitrine.live.DilatableClock;
+import dev.vitrine.live.time.DilatableClock;
 import dev.vitrine.player.Player;
 import dev.vitrine.player.RightSide;
 import dev.vitrine.player.SnapshotFeed;

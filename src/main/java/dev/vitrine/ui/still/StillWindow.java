@@ -22,7 +22,7 @@ import dev.vitrine.ui.draw.Picture;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.run.StillRecords;
 import dev.vitrine.ui.sides.SideHistory;
-import dev.vitrine.ui.stage.RecordContents;
+import dev.vitrine.ui.stage.content.RecordContents;
 import dev.vitrine.ui.theme.Theme;
 import dev.vitrine.workload.ConsumerHistory;
 

@@ -13,7 +13,7 @@ import dev.vitrine.ui.handout.Html;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Prompt;
 import dev.vitrine.ui.model.ShownQuestion;
-import dev.vitrine.ui.stage.NamedElements;
+import dev.vitrine.ui.stage.content.NamedElements;
 import dev.vitrine.ui.web.LessonData.Asked;
 import dev.vitrine.ui.web.LessonData.Choice;
 import dev.vitrine.ui.web.LessonData.Moment;

@@ -5,7 +5,7 @@ import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.file.Glossary;
 import dev.vitrine.lesson.file.Glossary.Mention;
 import dev.vitrine.ui.handout.Html;
-import dev.vitrine.ui.stage.NamedElements;
+import dev.vitrine.ui.stage.content.NamedElements;
 
 import java.util.HashSet;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.vitrine.ui.web;
 
-import dev.vitrine.live.RetriedFiles;
+import dev.vitrine.live.files.RetriedFiles;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -6,8 +6,8 @@ import dev.vitrine.ui.draw.DrawingAction;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.handout.Html;
 import dev.vitrine.ui.model.ShownQuestion;
-import dev.vitrine.ui.stage.NamedElements;
-import dev.vitrine.ui.stage.Pulsing;
+import dev.vitrine.ui.stage.content.NamedElements;
+import dev.vitrine.ui.stage.content.Pulsing;
 import dev.vitrine.ui.theme.Ink;
 
 import org.jspecify.annotations.Nullable;

@@ -16,7 +16,7 @@ import dev.vitrine.ui.model.DiagnosisCount;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.SettingText;
 import dev.vitrine.ui.model.ShownQuestion;
-import dev.vitrine.ui.stage.NamedElements;
+import dev.vitrine.ui.stage.content.NamedElements;
 
 import java.util.List;
 import java.util.Map;

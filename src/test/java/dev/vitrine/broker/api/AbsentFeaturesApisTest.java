@@ -2,6 +2,8 @@ package dev.vitrine.broker.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.broker.api.security.DescribeAclsApi;
+import dev.vitrine.broker.api.security.DescribeUserScramCredentialsApi;
 import dev.vitrine.config.Settings;
 import dev.vitrine.quota.QuotaTable;
 import dev.vitrine.security.Acls;

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A request that a handler was given as a frame, and its answer, a frame too, which may not have
 /// come yet.
-final class Asked<T extends ApiMessage> implements ApiRequest.Answer {
+public final class Asked<T extends ApiMessage> implements ApiRequest.Answer {
     private static final int CORRELATION_ID = 7;
 
     private final Class<T> type;
@@ -20,7 +20,7 @@ final class Asked<T extends ApiMessage> implements ApiRequest.Answer {
         this.call = new ApiRequest(request, 1, "127.0.0.1:50000", Caller.ANONYMOUS, this);
     }
 
-    static <T extends ApiMessage> Asked<T> of(
+    public static <T extends ApiMessage> Asked<T> of(
             Handler handler, Class<T> type, int version, ApiMessage body) {
         Asked<T> asked =
                 new Asked<>(
@@ -59,7 +59,7 @@ final class Asked<T extends ApiMessage> implements ApiRequest.Answer {
         closed = true;
     }
 
-    boolean isAnswered() {
+    public boolean isAnswered() {
         return answer != null;
     }
 
@@ -67,7 +67,7 @@ final class Asked<T extends ApiMessage> implements ApiRequest.Answer {
         return closed;
     }
 
-    T answer() {
+    public T answer() {
         if (answer == null) {
             throw new AssertionError(call.request().api() + (closed ? ": hung up" : ": no answer"));
         }

@@ -31,26 +31,27 @@ import java.util.TreeMap;
 
 /// Broker 1 of three, with real replicas on a disk in memory, and the words to tell it what the
 /// controller and the others do.
-final class OneBroker {
+public final class OneBroker {
     static final int ID = 1;
 
-    long nowMs = 1_000_000;
+    public long nowMs = 1_000_000;
 
     /// What its replicas told.
     final List<Event> events = new ArrayList<>();
 
     final ClusterImage image = new ClusterImage();
     final MemoryStorage disk = new MemoryStorage();
-    final Environment env = new Environment(() -> nowMs, null, disk, new SplittableRandom(1), null);
-    final MetadataView metadata;
-    final Throttles throttles;
-    Replicas replicas;
+    public final Environment env =
+            new Environment(() -> nowMs, null, disk, new SplittableRandom(1), null);
+    public final MetadataView metadata;
+    public final Throttles throttles;
+    public Replicas replicas;
     private final Settings started;
     private final Map<ApiKeys, Handler> handlers = new TreeMap<>();
     private final Map<String, Uuid> topicIds = new TreeMap<>();
     private int nextOffset;
 
-    OneBroker(String... settings) {
+    public OneBroker(String... settings) {
         Map<String, String> overrides = new TreeMap<>();
         for (int i = 0; i < settings.length; i += 2) {
             overrides.put(settings[i], settings[i + 1]);
@@ -92,7 +93,7 @@ final class OneBroker {
 
     /// The broker's process ends without warning, and another begins on its disk. Handlers made
     /// before belong to the old one.
-    void restart() {
+    public void restart() {
         replicas.close();
         replicas = start();
         topicIds.keySet().stream()
@@ -100,17 +101,17 @@ final class OneBroker {
                 .forEach(this::apply);
     }
 
-    OneBroker serve(Handler handler) {
+    public OneBroker serve(Handler handler) {
         handlers.put(handler.support().api(), handler);
         return this;
     }
 
-    void replay(MetadataRecord record) {
+    public void replay(MetadataRecord record) {
         image.replay(nextOffset++, record);
     }
 
     /// A topic with one partition, led by the first of its replicas, all in sync.
-    Uuid topic(String name, Integer... replicas) {
+    public Uuid topic(String name, Integer... replicas) {
         Uuid id = new Uuid(5, nextOffset);
         topicIds.put(name, id);
         replay(new MetadataRecord.TopicCreated(name, id.toString(), new TreeMap<>()));
@@ -123,7 +124,7 @@ final class OneBroker {
     }
 
     /// The controller gives a topic's partition another leader.
-    void elect(String name, int leader, int leaderEpoch) {
+    public void elect(String name, int leader, int leaderEpoch) {
         PartitionRegistration now = image.partition(name, 0).orElseThrow();
         replay(
                 new MetadataRecord.PartitionChanged(
@@ -168,7 +169,7 @@ final class OneBroker {
         return id == null ? new Uuid(9, name.hashCode()) : id;
     }
 
-    Partition partition(String name) {
+    public Partition partition(String name) {
         return replicas.find(name, 0);
     }
 
@@ -189,7 +190,8 @@ final class OneBroker {
         return handlers.get(api).about(body, id -> image.topicName(id).orElse("")).text();
     }
 
-    <T extends ApiMessage> Asked<T> send(Class<T> type, ApiKeys api, int version, ApiMessage body) {
+    public <T extends ApiMessage> Asked<T> send(
+            Class<T> type, ApiKeys api, int version, ApiMessage body) {
         return Asked.of(handlers.get(api), type, version, body);
     }
 
@@ -203,7 +205,7 @@ final class OneBroker {
         nowMs = endMs;
     }
 
-    void pass(long ms) {
+    public void pass(long ms) {
         nowMs += ms;
         replicas.onTime();
     }

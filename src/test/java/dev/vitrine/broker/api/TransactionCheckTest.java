@@ -2,6 +2,7 @@ package dev.vitrine.broker.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.broker.api.transaction.MarkerAppends;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.transaction.Markers;
 import dev.vitrine.transaction.ProducerClaim;

@@ -11,7 +11,7 @@ import dev.vitrine.lesson.json.Json;
 import dev.vitrine.lesson.json.LessonFileException;
 import dev.vitrine.player.ContinuousCheck;
 import dev.vitrine.projection.Projector;
-import dev.vitrine.workload.Ledger;
+import dev.vitrine.workload.ledger.Ledger;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.lesson.json.Json;
 import dev.vitrine.projection.snapshot.Snapshot;
-import dev.vitrine.workload.Ledger;
+import dev.vitrine.workload.ledger.Ledger;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

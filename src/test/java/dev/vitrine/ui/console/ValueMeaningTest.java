@@ -13,8 +13,8 @@ import dev.vitrine.tools.ToolCommand;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.DrawnElement.Role;
-import dev.vitrine.ui.stage.StageAnswers;
-import dev.vitrine.ui.stage.StageOptions;
+import dev.vitrine.ui.stage.content.StageAnswers;
+import dev.vitrine.ui.stage.content.StageOptions;
 
 import org.junit.jupiter.api.Test;
 

@@ -19,9 +19,9 @@ import dev.vitrine.ui.draw.FontMeasure;
 import dev.vitrine.ui.model.ShownQuestion;
 import dev.vitrine.ui.model.ShownQuestion.Choice;
 import dev.vitrine.ui.stage.AnswerMarks;
-import dev.vitrine.ui.stage.StageAnswers;
 import dev.vitrine.ui.stage.StageLayout;
-import dev.vitrine.ui.stage.StageOptions;
+import dev.vitrine.ui.stage.content.StageAnswers;
+import dev.vitrine.ui.stage.content.StageOptions;
 import dev.vitrine.ui.theme.Theme;
 
 import org.junit.jupiter.api.Test;

@@ -7,8 +7,8 @@ import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.run.LogRange;
 import dev.vitrine.run.RecordRow;
 import dev.vitrine.ui.view.logs.LogPort;
-import dev.vitrine.workload.RecordFate;
-import dev.vitrine.workload.RecordId;
+import dev.vitrine.workload.ledger.RecordFate;
+import dev.vitrine.workload.ledger.RecordId;
 
 import org.jspecify.annotations.Nullable;
 

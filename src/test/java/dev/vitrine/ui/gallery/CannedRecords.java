@@ -4,13 +4,13 @@ import dev.vitrine.event.Event.LogTransaction;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.run.RecordRow;
-import dev.vitrine.ui.stage.RecordContents;
-import dev.vitrine.workload.GroupPosition;
-import dev.vitrine.workload.LedgerEntry;
-import dev.vitrine.workload.LedgerState;
-import dev.vitrine.workload.ReadRun;
-import dev.vitrine.workload.RecordFate;
-import dev.vitrine.workload.RecordId;
+import dev.vitrine.ui.stage.content.RecordContents;
+import dev.vitrine.workload.ledger.GroupPosition;
+import dev.vitrine.workload.ledger.LedgerEntry;
+import dev.vitrine.workload.ledger.LedgerState;
+import dev.vitrine.workload.ledger.ReadRun;
+import dev.vitrine.workload.ledger.RecordFate;
+import dev.vitrine.workload.ledger.RecordId;
 
 import org.jspecify.annotations.Nullable;
 

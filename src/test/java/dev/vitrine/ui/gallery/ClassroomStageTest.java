@@ -15,11 +15,11 @@ import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.FontMeasure;
 import dev.vitrine.ui.draw.RecordHighlight;
 import dev.vitrine.ui.draw.Shape;
-import dev.vitrine.ui.stage.RecordContents;
 import dev.vitrine.ui.stage.StageLayout;
-import dev.vitrine.ui.stage.StageOptions;
+import dev.vitrine.ui.stage.content.RecordContents;
+import dev.vitrine.ui.stage.content.StageOptions;
 import dev.vitrine.ui.theme.Theme;
-import dev.vitrine.workload.RecordId;
+import dev.vitrine.workload.ledger.RecordId;
 
 import org.junit.jupiter.api.Test;
 

@@ -16,7 +16,7 @@ import dev.vitrine.ui.draw.FontMeasure;
 import dev.vitrine.ui.draw.LayoutFaults;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.stage.StageLayout;
-import dev.vitrine.ui.stage.StageOptions;
+import dev.vitrine.ui.stage.content.StageOptions;
 import dev.vitrine.ui.theme.Theme;
 
 import org.jspecify.annotations.Nullable;

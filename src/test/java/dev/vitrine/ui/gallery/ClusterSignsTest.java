@@ -15,7 +15,7 @@ import dev.vitrine.ui.draw.FontMeasure;
 import dev.vitrine.ui.draw.LayoutFaults;
 import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.stage.StageLayout;
-import dev.vitrine.ui.stage.StageOptions;
+import dev.vitrine.ui.stage.content.StageOptions;
 import dev.vitrine.ui.theme.Theme;
 
 import org.junit.jupiter.api.BeforeEach;

@@ -7,9 +7,9 @@ import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.DrawingSource;
 import dev.vitrine.ui.draw.Picture;
 import dev.vitrine.ui.grid.ZoomLevel;
-import dev.vitrine.ui.stage.Outlook;
 import dev.vitrine.ui.stage.StageLayout;
-import dev.vitrine.ui.stage.StepNeeds;
+import dev.vitrine.ui.stage.content.Outlook;
+import dev.vitrine.ui.stage.content.StepNeeds;
 import dev.vitrine.ui.theme.Theme;
 
 import javafx.scene.image.Image;

@@ -15,8 +15,8 @@ import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.grid.ZoomLevel;
 import dev.vitrine.ui.log.RecordLink;
-import dev.vitrine.ui.stage.StageButton;
 import dev.vitrine.ui.stage.StageLayout;
+import dev.vitrine.ui.stage.part.StageButton;
 import dev.vitrine.ui.theme.Theme;
 
 import org.jspecify.annotations.Nullable;

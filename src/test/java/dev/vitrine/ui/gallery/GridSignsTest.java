@@ -14,9 +14,9 @@ import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawnElement;
-import dev.vitrine.ui.stage.NamedElements;
 import dev.vitrine.ui.stage.StageLayout;
-import dev.vitrine.ui.stage.StageOptions;
+import dev.vitrine.ui.stage.content.NamedElements;
+import dev.vitrine.ui.stage.content.StageOptions;
 import dev.vitrine.ui.still.StageMeasure;
 
 import org.jspecify.annotations.Nullable;

@@ -2,16 +2,16 @@ package dev.vitrine.ui.gallery;
 
 import dev.vitrine.ui.view.ledger.LedgerPort;
 import dev.vitrine.ui.view.ledger.LedgerView;
-import dev.vitrine.workload.Ledger.Consumed;
-import dev.vitrine.workload.Ledger.ConsumerReport;
-import dev.vitrine.workload.Ledger.Produced;
-import dev.vitrine.workload.Ledger.ProducerReport;
-import dev.vitrine.workload.Ledger.Report;
-import dev.vitrine.workload.RecordFate;
-import dev.vitrine.workload.RecordFate.State;
-import dev.vitrine.workload.RecordFate.Trace;
-import dev.vitrine.workload.RecordId;
-import dev.vitrine.workload.RecordStatus;
+import dev.vitrine.workload.ledger.Ledger.Consumed;
+import dev.vitrine.workload.ledger.Ledger.ConsumerReport;
+import dev.vitrine.workload.ledger.Ledger.Produced;
+import dev.vitrine.workload.ledger.Ledger.ProducerReport;
+import dev.vitrine.workload.ledger.Ledger.Report;
+import dev.vitrine.workload.ledger.RecordFate;
+import dev.vitrine.workload.ledger.RecordFate.State;
+import dev.vitrine.workload.ledger.RecordFate.Trace;
+import dev.vitrine.workload.ledger.RecordId;
+import dev.vitrine.workload.ledger.RecordStatus;
 
 import java.util.ArrayList;
 import java.util.EnumMap;

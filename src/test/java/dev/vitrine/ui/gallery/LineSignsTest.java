@@ -14,7 +14,7 @@ import dev.vitrine.ui.draw.LayoutFaults;
 import dev.vitrine.ui.draw.RecordHighlight;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.stage.StageLayout;
-import dev.vitrine.ui.stage.StageOptions;
+import dev.vitrine.ui.stage.content.StageOptions;
 import dev.vitrine.ui.theme.Theme;
 
 import org.junit.jupiter.api.Test;

@@ -22,13 +22,13 @@ import dev.vitrine.ui.draw.FontMeasure;
 import dev.vitrine.ui.draw.LayoutFaults;
 import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.log.StoredBatch;
-import dev.vitrine.ui.stage.RecordContents;
 import dev.vitrine.ui.stage.StageLayout;
-import dev.vitrine.ui.stage.StageOptions;
+import dev.vitrine.ui.stage.content.RecordContents;
+import dev.vitrine.ui.stage.content.StageOptions;
 import dev.vitrine.ui.theme.Theme;
-import dev.vitrine.workload.GroupPosition;
-import dev.vitrine.workload.RecordFate;
-import dev.vitrine.workload.RecordId;
+import dev.vitrine.workload.ledger.GroupPosition;
+import dev.vitrine.workload.ledger.RecordFate;
+import dev.vitrine.workload.ledger.RecordId;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

@@ -12,9 +12,9 @@ import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawingInput;
 import dev.vitrine.ui.draw.DrawingSource;
 import dev.vitrine.ui.draw.TextMeasure;
-import dev.vitrine.ui.stage.RecordContents;
 import dev.vitrine.ui.stage.StageLayout;
-import dev.vitrine.ui.stage.StageOptions;
+import dev.vitrine.ui.stage.content.RecordContents;
+import dev.vitrine.ui.stage.content.StageOptions;
 
 import java.util.EnumSet;
 import java.util.List;

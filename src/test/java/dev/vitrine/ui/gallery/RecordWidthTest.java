@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.stage.StageLayout;
-import dev.vitrine.ui.stage.StageOptions;
+import dev.vitrine.ui.stage.content.StageOptions;
 
 import org.junit.jupiter.api.Test;
 

@@ -11,7 +11,7 @@ import dev.vitrine.event.Event;
 import dev.vitrine.event.ShareChange;
 import dev.vitrine.event.ShareRange;
 import dev.vitrine.event.TopicPartition;
-import dev.vitrine.projection.snapshot.ShareSpans;
+import dev.vitrine.projection.fold.ShareSpans;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.grid.ZoomLevel;

@@ -18,10 +18,10 @@ import dev.vitrine.ui.draw.FontMeasure;
 import dev.vitrine.ui.draw.LayoutFaults;
 import dev.vitrine.ui.draw.RecordHighlight;
 import dev.vitrine.ui.draw.Shape;
-import dev.vitrine.ui.stage.Outlook;
 import dev.vitrine.ui.stage.StageLayout;
-import dev.vitrine.ui.stage.StageOptions;
-import dev.vitrine.ui.stage.StepNeeds;
+import dev.vitrine.ui.stage.content.Outlook;
+import dev.vitrine.ui.stage.content.StageOptions;
+import dev.vitrine.ui.stage.content.StepNeeds;
 import dev.vitrine.ui.theme.Theme;
 import dev.vitrine.workload.ProducerPlan;
 

@@ -25,8 +25,8 @@ import dev.vitrine.ui.view.logs.LogPort;
 import dev.vitrine.ui.view.logs.LogsView;
 import dev.vitrine.ui.view.logs.RecordFateText;
 import dev.vitrine.ui.view.logs.StageRecords;
-import dev.vitrine.workload.RecordFate;
-import dev.vitrine.workload.RecordId;
+import dev.vitrine.workload.ledger.RecordFate;
+import dev.vitrine.workload.ledger.RecordId;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;

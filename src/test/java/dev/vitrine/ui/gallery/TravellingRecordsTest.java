@@ -18,10 +18,10 @@ import dev.vitrine.ui.draw.FontMeasure;
 import dev.vitrine.ui.draw.RecordHighlight;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.SignMeaning;
-import dev.vitrine.ui.stage.RecordContents;
-import dev.vitrine.ui.stage.RecordFlow;
 import dev.vitrine.ui.stage.StageLayout;
-import dev.vitrine.ui.stage.StageOptions;
+import dev.vitrine.ui.stage.content.RecordContents;
+import dev.vitrine.ui.stage.content.RecordFlow;
+import dev.vitrine.ui.stage.content.StageOptions;
 import dev.vitrine.ui.theme.Theme;
 import dev.vitrine.ui.view.logs.StageRecords;
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.run.RecordRow;
 import dev.vitrine.ui.model.TransactionPart;
-import dev.vitrine.workload.RecordId;
+import dev.vitrine.workload.ledger.RecordId;
 
 import org.junit.jupiter.api.Test;
 

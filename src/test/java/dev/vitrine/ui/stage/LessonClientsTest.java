@@ -17,6 +17,7 @@ import dev.vitrine.ui.draw.DrawingAction;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.gallery.Exhibit;
+import dev.vitrine.ui.stage.content.StageOptions;
 import dev.vitrine.workload.ConsumerPlan;
 
 import org.junit.jupiter.api.Test;

@@ -20,9 +20,11 @@ import dev.vitrine.ui.draw.DrawnElement.Role;
 import dev.vitrine.ui.draw.FontMeasure;
 import dev.vitrine.ui.draw.RecordHighlight;
 import dev.vitrine.ui.run.StillRecords;
-import dev.vitrine.ui.stage.RecordFlow.Kind;
+import dev.vitrine.ui.stage.content.RecordFlow;
+import dev.vitrine.ui.stage.content.RecordFlow.Kind;
+import dev.vitrine.ui.stage.content.StageOptions;
 import dev.vitrine.ui.theme.Theme;
-import dev.vitrine.workload.GroupPosition;
+import dev.vitrine.workload.ledger.GroupPosition;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

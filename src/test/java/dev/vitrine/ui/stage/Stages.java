@@ -18,11 +18,11 @@ import java.util.List;
 import java.util.Objects;
 
 /// Draws the stage's exhibits, for tests.
-final class Stages {
+public final class Stages {
     private Stages() {}
 
     /// @param name without `stage-`
-    static Exhibit exhibit(String name) {
+    public static Exhibit exhibit(String name) {
         return Fx.on(() ->
                 Exhibits.all().stream()
                         .filter(each -> each.fullName().equals("stage-" + name))
@@ -30,7 +30,7 @@ final class Stages {
                         .orElseThrow());
     }
 
-    static Drawing draw(
+    public static Drawing draw(
             StageLayout stage,
             Exhibit exhibit,
             double width,
@@ -49,7 +49,7 @@ final class Stages {
                         new FontMeasure()));
     }
 
-    static Drawing draw(DrawingSource source, Exhibit exhibit, double width, double height) {
+    public static Drawing draw(DrawingSource source, Exhibit exhibit, double width, double height) {
         return Fx.on(() ->
                 source.draw(
                         new DrawingInput(
@@ -63,15 +63,15 @@ final class Stages {
                         new FontMeasure()));
     }
 
-    static Drawing draw(String name, double width, double height) {
+    public static Drawing draw(String name, double width, double height) {
         return draw(new StageLayout(), exhibit(name), width, height, null);
     }
 
-    static DrawnElement element(Drawing drawing, String id) {
+    public static DrawnElement element(Drawing drawing, String id) {
         return Objects.requireNonNull(drawing.element(id), id);
     }
 
-    static List<DrawnElement> elements(Drawing drawing, DrawnElement.Role role) {
+    public static List<DrawnElement> elements(Drawing drawing, DrawnElement.Role role) {
         return drawing.elements().stream().filter(element -> element.role() == role).toList();
     }
 }

@@ -13,6 +13,9 @@ import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.projection.Projector;
 import dev.vitrine.text.BackToEnglish;
 import dev.vitrine.text.Texts;
+import dev.vitrine.ui.stage.content.StageOptions;
+import dev.vitrine.ui.stage.content.TurnControl;
+import dev.vitrine.ui.stage.part.TurnButtons;
 
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -6,7 +6,7 @@ import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawingInput;
 import dev.vitrine.ui.draw.TextMeasure;
-import dev.vitrine.ui.stage.GroupsSideBySide;
+import dev.vitrine.ui.stage.chart.GroupsSideBySide;
 import dev.vitrine.ui.view.View;
 
 import java.util.List;

@@ -17,12 +17,12 @@ import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 import dev.vitrine.ui.view.logs.RecordFateText;
-import dev.vitrine.workload.Ledger.Consumed;
-import dev.vitrine.workload.Ledger.ConsumerReport;
-import dev.vitrine.workload.Ledger.Produced;
-import dev.vitrine.workload.Ledger.ProducerReport;
-import dev.vitrine.workload.RecordFate;
-import dev.vitrine.workload.RecordStatus;
+import dev.vitrine.workload.ledger.Ledger.Consumed;
+import dev.vitrine.workload.ledger.Ledger.ConsumerReport;
+import dev.vitrine.workload.ledger.Ledger.Produced;
+import dev.vitrine.workload.ledger.Ledger.ProducerReport;
+import dev.vitrine.workload.ledger.RecordFate;
+import dev.vitrine.workload.ledger.RecordStatus;
 
 import org.jspecify.annotations.Nullable;
 

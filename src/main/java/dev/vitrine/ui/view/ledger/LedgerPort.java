@@ -1,7 +1,7 @@
 package dev.vitrine.ui.view.ledger;
 
-import dev.vitrine.workload.Ledger;
-import dev.vitrine.workload.RecordFate;
+import dev.vitrine.workload.ledger.Ledger;
+import dev.vitrine.workload.ledger.RecordFate;
 
 import java.util.List;
 import java.util.function.Predicate;

@@ -20,10 +20,10 @@ import dev.vitrine.ui.theme.LiveText;
 import dev.vitrine.ui.theme.Palette;
 import dev.vitrine.ui.theme.Tint;
 import dev.vitrine.ui.view.View;
-import dev.vitrine.workload.Ledger.ConsumerReport;
-import dev.vitrine.workload.Ledger.ProducerReport;
-import dev.vitrine.workload.Ledger.Report;
-import dev.vitrine.workload.RecordFate;
+import dev.vitrine.workload.ledger.Ledger.ConsumerReport;
+import dev.vitrine.workload.ledger.Ledger.ProducerReport;
+import dev.vitrine.workload.ledger.Ledger.Report;
+import dev.vitrine.workload.ledger.RecordFate;
 
 import javafx.scene.Node;
 import javafx.scene.control.Button;

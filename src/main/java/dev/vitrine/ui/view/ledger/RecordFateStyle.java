@@ -5,7 +5,7 @@ import static dev.vitrine.text.Texts.say;
 import dev.vitrine.ui.draw.Shape.Look;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
-import dev.vitrine.workload.RecordStatus;
+import dev.vitrine.workload.ledger.RecordStatus;
 
 /// The look and the text of a record status. No two differ by colour alone.
 record RecordFateStyle(Look look, Tint tint, String text, String meaning) {

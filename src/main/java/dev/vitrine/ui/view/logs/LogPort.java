@@ -2,10 +2,10 @@ package dev.vitrine.ui.view.logs;
 
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.run.LogRange;
-import dev.vitrine.workload.GroupPosition;
-import dev.vitrine.workload.ReadRun;
-import dev.vitrine.workload.RecordFate;
-import dev.vitrine.workload.RecordId;
+import dev.vitrine.workload.ledger.GroupPosition;
+import dev.vitrine.workload.ledger.ReadRun;
+import dev.vitrine.workload.ledger.RecordFate;
+import dev.vitrine.workload.ledger.RecordId;
 
 import org.jspecify.annotations.Nullable;
 

@@ -7,7 +7,7 @@ import dev.vitrine.run.LogRange;
 import dev.vitrine.run.RecordRow;
 import dev.vitrine.ui.log.LogRecords;
 import dev.vitrine.ui.model.Futures;
-import dev.vitrine.workload.RecordFate;
+import dev.vitrine.workload.ledger.RecordFate;
 
 import org.jspecify.annotations.Nullable;
 

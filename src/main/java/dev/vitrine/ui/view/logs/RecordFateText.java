@@ -15,7 +15,7 @@ import dev.vitrine.ui.log.LogRow;
 import dev.vitrine.ui.log.RecordState;
 import dev.vitrine.ui.log.RecordText;
 import dev.vitrine.ui.model.TransactionPart;
-import dev.vitrine.workload.RecordFate;
+import dev.vitrine.workload.ledger.RecordFate;
 
 import org.jspecify.annotations.Nullable;
 

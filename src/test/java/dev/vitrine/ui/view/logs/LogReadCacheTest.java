@@ -10,8 +10,8 @@ import dev.vitrine.projection.snapshot.Snapshot.Range;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.run.LogRange;
 import dev.vitrine.run.RecordRow;
-import dev.vitrine.workload.RecordFate;
-import dev.vitrine.workload.RecordId;
+import dev.vitrine.workload.ledger.RecordFate;
+import dev.vitrine.workload.ledger.RecordId;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

@@ -15,8 +15,8 @@ import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.FontMeasure;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.theme.Theme;
-import dev.vitrine.workload.RecordFate;
-import dev.vitrine.workload.RecordId;
+import dev.vitrine.workload.ledger.RecordFate;
+import dev.vitrine.workload.ledger.RecordId;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

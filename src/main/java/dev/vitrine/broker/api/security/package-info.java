@@ -1,0 +1,2 @@
+/// The APIs of logins, tokens and rights. Start with [SecurityApis].
+package dev.vitrine.broker.api.security;

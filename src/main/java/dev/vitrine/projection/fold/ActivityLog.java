@@ -1,0 +1,23 @@
+package dev.vitrine.projection.fold;
+
+import dev.vitrine.projection.snapshot.Copyable;
+import dev.vitrine.projection.snapshot.Snapshot.ActivityLine;
+import dev.vitrine.projection.snapshot.Snapshot.Severity;
+import dev.vitrine.projection.snapshot.SnapshotLimits;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.text.Message;
+
+import java.util.List;
+
+/// What happened, in words. Each line belongs to one event; the oldest lines are dropped.
+public final class ActivityLog implements Copyable {
+    private final RingBuffer<ActivityLine> lines = new RingBuffer<>(SnapshotLimits.ACTIVITY_MAX);
+
+    public void emit(long atMs, Severity severity, Subject about, Message words) {
+        lines.add(new ActivityLine(lines.nextSeq(), atMs, severity, words, about));
+    }
+
+    public List<ActivityLine> lines() {
+        return lines.view();
+    }
+}

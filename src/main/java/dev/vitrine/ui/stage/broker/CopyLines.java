@@ -1,0 +1,185 @@
+package dev.vitrine.ui.stage.broker;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.projection.snapshot.Snapshot.NodeView;
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.draw.TakenPlaces;
+import dev.vitrine.ui.stage.content.Replication;
+import dev.vitrine.ui.stage.content.StageContent;
+import dev.vitrine.ui.stage.geometry.StageGeometry;
+import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.ui.theme.Tint;
+
+import java.util.List;
+
+/// Draws an arrow from the leader's card to the card of each follower: straight to a neighbour, and
+/// along the right side to the others. While a follower cannot fetch, its arrow has a barrier.
+public final class CopyLines {
+    private static final double PEN = 2.5;
+    private static final double HEAD = 5.5;
+
+    /// How far a straight arrow reaches into each card.
+    private static final double REACH = 6;
+
+    /// Where a straight arrow is, as a share of the card's width.
+    private static final double STRAIGHT_AT = 0.62;
+
+    /// From the cards to the first line at their side, and from there to the next.
+    private static final double LANE_FIRST = 26;
+
+    private static final double LANE = 14;
+
+    /// From a corner of a card to the end of a line at its side.
+    private static final double CORNER = 18;
+
+    private static final double BAR_WIDTH = 24;
+    private static final double BAR_HEIGHT = 6;
+    private static final double WORDS_GAP = 5;
+    private static final double CARD_WIDTH_MIN = 320;
+
+    private final DrawingBuilder drawing;
+    private final Replication replication;
+    private final StageGeometry geometry;
+    private final int hue;
+    private final TakenPlaces taken;
+
+    private CopyLines(
+            DrawingBuilder drawing,
+            Replication replication,
+            StageGeometry geometry,
+            TakenPlaces taken) {
+        this.taken = taken;
+        this.drawing = drawing;
+        this.replication = replication;
+        this.geometry = geometry;
+        this.hue = replication.content().hue(replication.partition().id());
+    }
+
+    /// They need a stage with one partition, and cards that lie one below the other.
+    static boolean areDrawn(StageContent content, StageGeometry geometry) {
+        Box first = geometry.cards().getFirst();
+        return content.showsSigns()
+                && content.options().explains(Term.FOLLOWER)
+                && Replication.ofOnly(content).isPresent()
+                && first.width() >= CARD_WIDTH_MIN
+                && geometry.cards().stream().allMatch(card -> card.x() == first.x());
+    }
+
+    public static void draw(
+            DrawingBuilder drawing,
+            StageContent content,
+            StageGeometry geometry,
+            TakenPlaces taken) {
+        if (areDrawn(content, geometry)) {
+            new CopyLines(drawing, Replication.ofOnly(content).orElseThrow(), geometry, taken)
+                    .draw();
+        }
+    }
+
+    private void draw() {
+        List<Integer> order = replication.content().brokers().stream().map(NodeView::id).toList();
+        int leader = order.indexOf(replication.partition().leader());
+        for (int follower : replication.followers()) {
+            int place = order.indexOf(follower);
+            Box from = geometry.cards().get(leader);
+            Box to = geometry.cards().get(place);
+            int between = Math.abs(place - leader) - 1;
+            Box box =
+                    between == 0
+                            ? straight(follower, from, to)
+                            : alongTheSide(follower, from, to, between - 1);
+            drawing.sign(
+                    id("copy-line", follower),
+                    say("copies"),
+                    box,
+                    SignMeaning.of(
+                            Sign.COPY_LINE, Ink.hueText(hue), replication.replica(follower)));
+        }
+    }
+
+    private Box straight(int follower, Box from, Box to) {
+        boolean down = to.y() > from.y();
+        double wordsRoom = BAR_WIDTH / 2 + WORDS_GAP + drawing.pillWidth(stopped());
+        double x =
+                Math.round(
+                        Math.min(from.x() + from.width() * STRAIGHT_AT, from.right() - wordsRoom));
+        double start = down ? from.bottom() - REACH : from.y() + REACH;
+        double end = down ? to.y() + REACH : to.bottom() - REACH;
+        double y = geometry.besideRow(to, down);
+        Box line = Box.around(x, start, x, end, HEAD + PEN);
+        if (replication.isStopped(follower)) {
+            path(List.of(x, x), List.of(start, y), Shape.Dash.SOLID);
+            path(List.of(x, x), List.of(y, end), Shape.Dash.DOTTED);
+            return line.union(barrier(follower, x, y, 1));
+        }
+        double back = down ? end - HEAD : end + HEAD;
+        path(List.of(x, x), List.of(start, end), Shape.Dash.SOLID);
+        path(List.of(x - HEAD, x, x + HEAD), List.of(back, end, back), Shape.Dash.SOLID);
+        String text = say("copies");
+        double centre = x + HEAD + WORDS_GAP + drawing.pillWidth(text) / 2;
+        double width = drawing.pillWidth(text);
+        double height = DrawingBuilder.PILL_HEIGHT;
+        boolean hasWord =
+                replication.content().wants(Sign.COPY_LINE)
+                        && taken.isFree(new Box(centre - width / 2, y - height / 2, width, height));
+        return hasWord ? line.union(drawing.pill(centre, y, text, Ink.hueText(hue), false)) : line;
+    }
+
+    /// It leaves the leader's card at the nearer corner, so that it crosses no consumer's wire.
+    private Box alongTheSide(int follower, Box from, Box to, int lane) {
+        boolean down = to.y() > from.y();
+        double edge = from.right();
+        double x = edge + LANE_FIRST + lane * LANE;
+        double start = down ? from.bottom() - CORNER : from.y() + CORNER;
+        double end = Math.round(to.centreY());
+        Box line = Box.around(edge, start, x, end, HEAD);
+        if (replication.isStopped(follower)) {
+            double y = geometry.besideRow(to, down);
+            path(List.of(edge, x, x), List.of(start, start, y), Shape.Dash.SOLID);
+            path(List.of(x, x, edge), List.of(y, end, end), Shape.Dash.DOTTED);
+            barrier(follower, x, y, -1);
+            return line;
+        }
+        double tip = edge + 1;
+        path(List.of(edge, x, x, tip), List.of(start, start, end, end), Shape.Dash.SOLID);
+        path(
+                List.of(tip + HEAD, tip, tip + HEAD),
+                List.of(end - HEAD, end, end + HEAD),
+                Shape.Dash.SOLID);
+        return line;
+    }
+
+    /// @param side of the words: 1 for the right, -1 for the left
+    private Box barrier(int follower, double x, double y, int side) {
+        Box bar = new Box(x - BAR_WIDTH / 2, y - BAR_HEIGHT / 2, BAR_WIDTH, BAR_HEIGHT);
+        drawing.add(
+                new Shape.Plate(
+                        bar, BAR_HEIGHT / 2, Tint.of(Ink.WARNING_TEXT), null, 0, Shape.Dash.SOLID));
+        double centre = x + side * (BAR_WIDTH / 2 + WORDS_GAP + drawing.pillWidth(stopped()) / 2);
+        Box box = bar.union(drawing.pill(centre, y, stopped(), Ink.WARNING_TEXT, true));
+        drawing.sign(
+                id("barrier", follower),
+                stopped(),
+                box,
+                SignMeaning.of(Sign.BARRIER, Ink.WARNING_TEXT, replication.replica(follower)));
+        return box;
+    }
+
+    private static String stopped() {
+        return say("copying stopped");
+    }
+
+    private void path(List<Double> xs, List<Double> ys, Shape.Dash dash) {
+        drawing.add(new Shape.Path(xs, ys, PEN, Tint.of(Ink.hue(hue)), dash));
+    }
+
+    private String id(String what, int follower) {
+        return what + "-" + replication.partition().id() + "@" + follower;
+    }
+}

@@ -1,0 +1,65 @@
+package dev.vitrine.ui.stage.client;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.projection.snapshot.Snapshot.TopicView;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.NumberFormats;
+import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.stage.content.StageContent;
+import dev.vitrine.ui.stage.part.CardNote;
+import dev.vitrine.ui.stage.part.CardPart;
+import dev.vitrine.ui.theme.Ink;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// Lists on a producer's card the in-sync replicas, and whether its answer waits for each. It is
+/// shown while a text refers to it, for a topic with one partition.
+///
+/// @param ink the producer's colour
+/// @param width of the note
+record AwaitedCopies(
+        DrawingBuilder drawing, StageContent content, ClientView producer, Ink ink, double width) {
+    List<CardPart> parts() {
+        SignMeaning meaning = SignMeaning.of(Sign.ACKS, ink, new Subject.OfClient(producer.name()));
+        TopicView topic = content.snapshot().topic(producer.topic());
+        String acks = producer.settings().get("acks");
+        if (!content.options().refersTo(meaning)
+                || acks == null
+                || producer.asksForNoAnswer()
+                || topic == null
+                || topic.partitions().size() != 1) {
+            return List.of();
+        }
+        PartitionView partition = topic.partitions().getFirst();
+        List<CardPart> lines = new ArrayList<>();
+        lines.add(CardPart.Line.of(say("acks=%s waits for:", acks), TextStyle.STRONG, Ink.TEXT));
+        for (int node : partition.isr().stream().sorted().toList()) {
+            CardPart.Span name =
+                    new CardPart.Span(say("Broker %s", node), TextStyle.BODY, Ink.TEXT);
+            lines.add(new CardPart.Line(List.of(name, state(partition, node, acks))));
+        }
+        return List.of(new CardNote("acks-" + producer.name(), lines, false, meaning));
+    }
+
+    private static CardPart.Span state(PartitionView partition, int node, String acks) {
+        if (acks.equals("1") && node != partition.leader()) {
+            return new CardPart.Span(say("not needed"), TextStyle.BODY, Ink.MUTED);
+        }
+        ReplicaView log = partition.log(node);
+        long missing = partition.logEnd() - (log == null ? 0 : log.logEndOffset());
+        return missing > 0
+                ? new CardPart.Span(
+                        say("lacks %s", NumberFormats.grouped(missing)),
+                        TextStyle.STRONG,
+                        Ink.WARNING_TEXT)
+                : new CardPart.Span(say("has all"), TextStyle.STRONG, Ink.GOOD_TEXT);
+    }
+}

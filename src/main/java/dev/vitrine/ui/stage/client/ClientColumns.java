@@ -1,0 +1,502 @@
+package dev.vitrine.ui.stage.client;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Term;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Snapshot.GroupView;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.ui.draw.NumberFormats;
+import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.sign.Note;
+import dev.vitrine.ui.sign.Place;
+import dev.vitrine.ui.sign.Placer;
+import dev.vitrine.ui.stage.content.ClientColours;
+import dev.vitrine.ui.stage.content.Highlight;
+import dev.vitrine.ui.stage.content.ReceivedRecords;
+import dev.vitrine.ui.stage.content.RecordContents;
+import dev.vitrine.ui.stage.content.StageClient;
+import dev.vitrine.ui.stage.content.StageContent;
+import dev.vitrine.ui.stage.content.StageOptions;
+import dev.vitrine.ui.stage.content.TurnControl;
+import dev.vitrine.ui.stage.geometry.StageGeometry;
+import dev.vitrine.ui.stage.part.CardPart;
+import dev.vitrine.ui.stage.part.ClientDetail;
+import dev.vitrine.ui.stage.part.ClientPlaces;
+import dev.vitrine.ui.stage.part.StageButton;
+import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.ui.theme.Tint;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.DoubleFunction;
+import java.util.function.Function;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// Lays out and draws the clients: producers at the left of the brokers, and consumers at the right
+/// in the frames of their groups. A column that is too low first shows less [ClientDetail], and
+/// then leaves clients out.
+public final class ClientColumns {
+    private static final double GAP_MIN = 14;
+    private static final double GAP_FOR_NOTES = 24;
+    private static final double GAP_MAX = 48;
+
+    /// On a narrow stage cards stand side by side while each has this width, and a single one has
+    /// at most the other.
+    private static final double BAND_CARD_MIN = 140;
+
+    private static final double BAND_CARD_MAX = 300;
+
+    /// What the columns keep free above the note on requests, which comes with the internals.
+    private static final double NOTE_AIR = 8;
+
+    private final DrawingBuilder drawing;
+    private final StageContent content;
+    private final StageOptions options;
+    private final Highlight highlight;
+    private final List<Subject> pointedOut;
+    private final ClientSummary summary;
+    private final ClientPlaces places = new ClientPlaces();
+
+    /// The reasons to keep an item in a column that is too low, the weakest first.
+    private enum Rank {
+        NOT_STARTED,
+        ENDED,
+        ENDED_AND_USES_THE_SUBJECT,
+        RUNS,
+        RUNS_AND_USES_THE_SUBJECT,
+        /// It is selected or pointed at, or the student is to start it.
+        IS_THE_SUBJECT
+    }
+
+    public ClientColumns(
+            DrawingBuilder drawing,
+            StageContent content,
+            Highlight highlight,
+            List<Subject> pointedOut,
+            ReceivedRecords received,
+            RecordContents contents) {
+        this.drawing = drawing;
+        this.content = content;
+        this.options = content.options();
+        this.highlight = highlight;
+        this.pointedOut = pointedOut;
+        this.summary =
+                new ClientSummary(
+                        drawing,
+                        content,
+                        received,
+                        contents,
+                        TurnControl.of(options, content.snapshot()));
+    }
+
+    /// @return where the cards are
+    public ClientPlaces draw(Box producers, Box consumers) {
+        drawProducers(producers);
+        if (content.isNarrow()) {
+            drawBand(consumers, false);
+        } else {
+            Box right = column(consumers);
+            draw(right, consumers(right), "hidden-consumers");
+        }
+        return places;
+    }
+
+    /// The height of the producers or the consumers on a narrow stage.
+    public double bandHeight(double width, boolean produces) {
+        return band(new Box(0, 0, width, 0), produces).values().stream()
+                .mapToDouble(Box::bottom)
+                .max()
+                .orElse(0);
+    }
+
+    private void drawBand(Box band, boolean produces) {
+        band(band, produces).forEach((item, box) -> item.draw(drawing, box, highlight, places));
+    }
+
+    /// The items side by side, in as many lines as they need.
+    private Map<ColumnItem, Box> band(Box band, boolean produces) {
+        List<StageClient> clients =
+                produces ? StageClient.left(content) : StageClient.right(content);
+        DoubleFunction<List<ColumnItem>> items =
+                width ->
+                        produces
+                                ? producers(
+                                        clients,
+                                        options.showsInternals()
+                                                ? ClientDetail.SHORT
+                                                : ClientDetail.FULL,
+                                        0,
+                                        width)
+                                : consumers(clients, ClientDetail.SHORT, 0, width);
+        int perLine =
+                Math.clamp(
+                        items.apply(band.width()).size(),
+                        1,
+                        Math.max(1, (int) (band.width() / BAND_CARD_MIN)));
+        double width =
+                Math.min(
+                        BAND_CARD_MAX * Math.max(1, produces ? 1 : clients.size()),
+                        Math.floor((band.width() + GAP_MIN) / perLine - GAP_MIN));
+        double left = Math.round(band.centreX() - (perLine * (width + GAP_MIN) - GAP_MIN) / 2);
+        Map<ColumnItem, Box> boxes = new LinkedHashMap<>();
+        double top = band.y();
+        for (List<ColumnItem> line :
+                items.apply(width).stream().gather(Gatherers.windowFixed(perLine)).toList()) {
+            for (int i = 0; i < line.size(); i++) {
+                boxes.put(
+                        line.get(i),
+                        new Box(left + i * (width + GAP_MIN), top, width, line.get(i).height()));
+            }
+            top += line.stream().mapToDouble(ColumnItem::height).max().orElse(0) + GAP_MIN;
+        }
+        return boxes;
+    }
+
+    /// Asks the placer for what the rules say about the clients that have cards. It stands outside
+    /// of the cards.
+    public void addNotes(Placer placer, Function<ClientView, List<Note>> rules) {
+        for (StageClient client :
+                Stream.concat(
+                                StageClient.left(content).stream(),
+                                StageClient.right(content).stream())
+                        .toList()) {
+            ClientView view = client.view();
+            Box card =
+                    client.kind() == StageClient.Kind.CONSUMER
+                            ? places.reader(client.name())
+                            : places.left(client.name());
+            if (view != null && card != null) {
+                placer.taken().reserve(card.inset(ClientPlaces.EDGE + 1));
+                List<Place> around =
+                        ClientPlaces.around(
+                                card,
+                                client.kind() != StageClient.Kind.CONSUMER && !content.isNarrow());
+                rules.apply(view).forEach(note -> placer.add(note, around));
+                new TableNote(
+                                new NoteOnCard(drawing, content, view, card.width()),
+                                client,
+                                summary.contents())
+                        .wrongKeys(summary.received())
+                        .forEach(note -> placer.add(note, around));
+            }
+        }
+    }
+
+    public ClientPlaces drawProducers(Box whole) {
+        Box left = column(whole);
+        if (content.isNarrow()) {
+            drawBand(whole, true);
+        } else {
+            draw(left, producers(left), "hidden-producers");
+        }
+        return places;
+    }
+
+    private Box column(Box whole) {
+        double height = whole.height() - (options.showsInternals() ? NOTE_AIR : 0);
+        return new Box(whole.x(), whole.y(), whole.width(), height);
+    }
+
+    /// The notes go first, and then details. Results go only for the cards that a step is about.
+    private List<ColumnItem> producers(Box column) {
+        List<StageClient> clients = StageClient.left(content);
+        double width = column.width();
+        for (int notes = options.showsInternals() || content.isGrid() ? 0 : 1;
+                notes >= 0;
+                notes--) {
+            List<ColumnItem> full = producers(clients, ClientDetail.FULL, notes, width);
+            if (needed(full) <= column.height() || (full.size() == 1 && notes == 0)) {
+                return full;
+            }
+        }
+        List<ColumnItem> items = producers(clients, ClientDetail.SHORT, 0, width);
+        List<ColumnItem> subjects =
+                items.stream().filter(item -> rank(item) == Rank.IS_THE_SUBJECT).toList();
+        return needed(subjects) <= column.height() || options.showsInternals()
+                ? items
+                : producers(clients, ClientDetail.LOW, 0, width);
+    }
+
+    private List<ColumnItem> producers(
+            List<StageClient> clients, ClientDetail detail, int notes, double width) {
+        List<ColumnItem> items = new ArrayList<>();
+        clients.forEach(client -> items.add(summary.card(client, detail, notes, width)));
+        addOutlines(items, true);
+        return items;
+    }
+
+    /// The room that is left at full detail is for the records that they received. Empty groups are
+    /// left out before running ones lose details.
+    private List<ColumnItem> consumers(Box column) {
+        List<StageClient> clients = StageClient.right(content);
+        List<ClientDetail> details = ClientDetail.allowedBy(options);
+        boolean omitsEnded =
+                options.showsInternals() && clients.stream().anyMatch(StageClient::isHere);
+        long needingRoom = clients.stream().filter(each -> !omitsEnded || each.isHere()).count();
+        for (ClientDetail detail : details.subList(0, details.size() - 1)) {
+            if (needingRoom * ClientCard.heightMin(detail) > column.height()) {
+                continue;
+            }
+            List<ColumnItem> items = consumers(clients, detail, 0, column.width());
+            double spare = column.height() - needed(items);
+            if (spare >= 0) {
+                double each = spare / Math.max(1, clients.size()) - ConsumerSummary.LIST_AIR;
+                int records = (int) (each / CardPart.Line.HEIGHT);
+                return detail == ClientDetail.FULL && records > 0
+                        ? consumers(clients, detail, records, column.width())
+                        : items;
+            }
+            if (omitsEnded
+                    && needed(items.stream().filter(item -> !isEmptyGroup(item)).toList())
+                            <= column.height()) {
+                return items;
+            }
+        }
+        return consumers(clients, details.getLast(), 0, column.width());
+    }
+
+    private static boolean isEmptyGroup(ColumnItem item) {
+        return item instanceof GroupFrame frame && !runs(frame);
+    }
+
+    /// A member that was killed counts until its session ends.
+    private static boolean runs(GroupFrame frame) {
+        return frame.clients().stream().anyMatch(each -> each.isHere() || each.member() != null);
+    }
+
+    private List<ColumnItem> consumers(
+            List<StageClient> clients, ClientDetail detail, int records, double width) {
+        List<ColumnItem> items = new ArrayList<>();
+        Map<String, List<StageClient>> groups = new LinkedHashMap<>();
+        if (options.showsInternals()) {
+            GroupView.runningFirst(content.groups())
+                    .forEach(group -> groups.put(group.name(), new ArrayList<>()));
+        }
+        for (StageClient client : clients) {
+            if (isInFrame(client, detail)) {
+                groups.computeIfAbsent(client.groupName(), _ -> new ArrayList<>()).add(client);
+            } else {
+                items.add(summary.card(client, detail.alone(), records, width));
+            }
+        }
+        groups.forEach((name, own) -> items.add(frame(name, own, detail, records, width)));
+        addOutlines(items, false);
+        items.addAll(ReplicaList.all(drawing, content, width));
+        return items;
+    }
+
+    /// With the internals a frame stands for a group that a coordinator has, and a count for its
+    /// members.
+    private boolean isInFrame(StageClient client, ClientDetail detail) {
+        if (options.showsInternals()) {
+            return detail.countsMembers() ? client.member() != null : client.group() != null;
+        }
+        return options.explains(Term.CONSUMER_GROUP) && !client.groupName().isEmpty();
+    }
+
+    private GroupFrame frame(
+            String name,
+            List<StageClient> clients,
+            ClientDetail detail,
+            int records,
+            double width) {
+        GroupView group = content.snapshot().group(name);
+        Ink ink =
+                group == null
+                        ? ClientColours.ink(clients.getFirst())
+                        : ClientColours.of(group).text();
+        GroupHead head = new GroupHead(name, group, ink, content);
+        List<ClientCard> cards = new ArrayList<>();
+        int perLine =
+                content.isNarrow()
+                        ? Math.clamp((int) (width / BAND_CARD_MIN), 1, Math.max(1, clients.size()))
+                        : 1;
+        if (!detail.countsMembers()) {
+            double cardWidth = GroupFrame.cardWidth(width, perLine);
+            clients.forEach(client -> cards.add(summary.card(client, detail, records, cardWidth)));
+        }
+        List<CardPart> lines = head.lines(drawing, detail, GroupFrame.inner(width));
+        return new GroupFrame(
+                head,
+                lines,
+                clients,
+                cards.stream().filter(card -> !card.isOut()).toList(),
+                cards.stream().filter(ClientCard::isOut).toList(),
+                perLine);
+    }
+
+    /// Adds the places of the clients that the step will start, or says that a column is empty.
+    private void addOutlines(List<ColumnItem> items, boolean produces) {
+        items.addAll(ClientOutline.of(content, summary.controls(), produces));
+        if (items.isEmpty() && options.showsInternals()) {
+            items.add(ColumnItem.Empty.of(content, produces));
+        }
+    }
+
+    private static double needed(List<ColumnItem> items) {
+        return items.stream().mapToDouble(ColumnItem::height).sum()
+                + GAP_MIN * Math.max(0, items.size() - 1);
+    }
+
+    /// @param moreId of the button for the items that do not fit
+    private void draw(Box column, List<ColumnItem> items, String moreId) {
+        List<ColumnItem> shown = fitting(items, column.height());
+        double[] tops = tops(column, shown);
+        for (int i = 0; i < tops.length; i++) {
+            ColumnItem item = shown.get(i);
+            Box box = new Box(column.x(), tops[i], column.width(), item.height());
+            item.draw(drawing, box, highlight, places);
+        }
+        if (shown.size() < items.size()) {
+            List<StageButton.Hidden> hidden =
+                    items.stream()
+                            .filter(item -> !shown.contains(item))
+                            .flatMap(ClientColumns::named)
+                            .toList();
+            more(
+                    drawing,
+                    content,
+                    moreId,
+                    items.size() - shown.size(),
+                    hidden,
+                    column.x(),
+                    column.bottom() + 8);
+        }
+    }
+
+    /// Counts the clients and groups that have no room. In free play it is a button for their list.
+    public static void more(
+            DrawingBuilder drawing,
+            StageContent content,
+            String id,
+            int count,
+            List<StageButton.Hidden> hidden,
+            double x,
+            double y) {
+        String more = "+ " + say("%s more", NumberFormats.grouped(count));
+        Ink ink = content.isExplored() ? Ink.ACCENT : Ink.MUTED;
+        double end = drawing.label(x, y, more, TextStyle.SMALL, ink, Tint.of(Ink.STAGE));
+        if (content.isExplored()) {
+            Box box = new Box(x, y - 8, end - x, 16);
+            String tip = say("Choose one of those that have no room");
+            drawing.add(
+                    new DrawnElement(id, DrawnElement.Role.BUTTON, more, "", tip, box)
+                            .with(new StageButton.More(hidden)));
+        }
+    }
+
+    private static Stream<StageButton.Hidden> named(ColumnItem item) {
+        return switch (item) {
+            case ClientCard card -> {
+                String name = card.client().name();
+                yield Stream.of(new StageButton.Hidden(name, new Subject.OfClient(name)));
+            }
+            case GroupFrame frame -> {
+                String name = frame.head().name();
+                yield Stream.of(new StageButton.Hidden(name, new Subject.OfGroup(name)));
+            }
+            case ClientOutline _, ReplicaList _, ColumnItem.Empty _ -> Stream.empty();
+        };
+    }
+
+    /// Leaves out items until the rest fits or only one is left: those of the lowest rank first,
+    /// and among them the last.
+    private List<ColumnItem> fitting(List<ColumnItem> items, double room) {
+        double needed = needed(items);
+        if (needed <= room) {
+            return items;
+        }
+        List<Rank> ranks = items.stream().map(this::rank).toList();
+        List<Integer> kept = new ArrayList<>(IntStream.range(0, items.size()).boxed().toList());
+        kept.sort(Comparator.comparing(ranks::get, Comparator.reverseOrder()));
+        while (kept.size() > 1 && needed > room) {
+            needed -= items.get(kept.removeLast()).height() + GAP_MIN;
+        }
+        return kept.stream().sorted().map(items::get).toList();
+    }
+
+    private Rank rank(ColumnItem item) {
+        return switch (item) {
+            case ColumnItem.Empty _, ReplicaList _ -> Rank.IS_THE_SUBJECT;
+            case ClientOutline outline ->
+                    outline.start() != null
+                                    || outline.about().stream().anyMatch(pointedOut::contains)
+                            ? Rank.IS_THE_SUBJECT
+                            : Rank.NOT_STARTED;
+            case ClientCard card -> rank(List.of(card.client()));
+            case GroupFrame frame -> {
+                Subject group = new Subject.OfGroup(frame.head().name());
+                boolean isSubject = highlight.has(group) || pointedOut.contains(group);
+                yield isSubject ? Rank.IS_THE_SUBJECT : rank(frame.clients());
+            }
+        };
+    }
+
+    private Rank rank(List<StageClient> clients) {
+        if (clients.stream().anyMatch(this::isSubject)) {
+            return Rank.IS_THE_SUBJECT;
+        }
+        boolean uses =
+                clients.stream().flatMap(each -> each.topics().stream()).anyMatch(this::isSubject);
+        boolean hasMember =
+                options.showsInternals()
+                        && clients.stream().anyMatch(each -> each.member() != null);
+        if (hasMember || clients.stream().anyMatch(StageClient::isHere)) {
+            return uses ? Rank.RUNS_AND_USES_THE_SUBJECT : Rank.RUNS;
+        }
+        return uses ? Rank.ENDED_AND_USES_THE_SUBJECT : Rank.ENDED;
+    }
+
+    private boolean isSubject(StageClient client) {
+        return client.isLit(highlight) || pointedOut.contains(new Subject.OfClient(client.name()));
+    }
+
+    /// Whether a lesson points at a topic or at one of its partitions.
+    private boolean isSubject(String topic) {
+        return pointedOut.contains(new Subject.OfTopic(topic))
+                || pointedOut.stream()
+                        .anyMatch(thing ->
+                                thing instanceof Subject.OfPartition partition
+                                        && partition.topic().equals(topic));
+    }
+
+    /// Spreads the items over the column by their basic heights. An item that has grown pushes the
+    /// ones below down, and up again where the column ends.
+    private static double[] tops(Box column, List<ColumnItem> items) {
+        double basic = items.stream().mapToDouble(ColumnItem::basicHeight).sum();
+        double gap =
+                StageGeometry.clamp(
+                        (column.height() - basic) / (items.size() + 1), GAP_MIN, GAP_MAX);
+        double next =
+                column.y() + Math.max(0, (column.height() - basic - gap * (items.size() - 1)) / 2);
+        // Notes stand in the gaps, so a card that has grown leaves what there is room for.
+        double least =
+                StageGeometry.clamp(
+                        (column.height() - items.stream().mapToDouble(ColumnItem::height).sum())
+                                / items.size(),
+                        GAP_MIN,
+                        GAP_FOR_NOTES);
+        double[] tops = new double[items.size()];
+        double free = column.y();
+        for (int i = 0; i < tops.length; i++) {
+            tops[i] = Math.round(Math.max(next, free));
+            next += items.get(i).basicHeight() + gap;
+            free = tops[i] + items.get(i).height() + least;
+        }
+        double end = column.bottom();
+        for (int i = tops.length - 1; i >= 0; i--) {
+            tops[i] = Math.floor(Math.min(tops[i], end - items.get(i).height()));
+            end = tops[i] - least;
+        }
+        return tops;
+    }
+}

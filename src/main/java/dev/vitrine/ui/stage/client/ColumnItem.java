@@ -1,0 +1,94 @@
+package dev.vitrine.ui.stage.client;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.stage.content.Highlight;
+import dev.vitrine.ui.stage.content.StageContent;
+import dev.vitrine.ui.stage.part.ClientPlaces;
+import dev.vitrine.ui.stage.part.StageButton;
+import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.ui.theme.Tint;
+
+import org.jspecify.annotations.Nullable;
+
+/// What has a place of its own in a column of clients.
+public sealed interface ColumnItem
+        permits ClientCard, GroupFrame, ClientOutline, ReplicaList, ColumnItem.Empty {
+    double height();
+
+    /// The height without what comes and goes. It decides where the item is, so that nothing moves
+    /// for a new record or a control.
+    double basicHeight();
+
+    /// @param places learns where its cards are
+    void draw(DrawingBuilder drawing, Box box, Highlight highlight, ClientPlaces places);
+
+    /// Says that a column is empty.
+    ///
+    /// @param button what a click asks for; null if the stage takes no clicks
+    record Empty(String words, @Nullable StageButton button) implements ColumnItem {
+        private static final double HEIGHT = 48;
+
+        /// From the middle to each of the two lines of a button.
+        private static final double LINE = 9;
+
+        public static Empty of(StageContent content, boolean produces) {
+            String words = say(produces ? "no producer yet" : "no consumer yet");
+            StageButton add =
+                    produces ? new StageButton.AddProducer() : new StageButton.AddConsumer();
+            return new Empty(words, content.isExplored() ? add : null);
+        }
+
+        @Override
+        public double height() {
+            return HEIGHT;
+        }
+
+        @Override
+        public double basicHeight() {
+            return HEIGHT;
+        }
+
+        @Override
+        public void draw(
+                DrawingBuilder drawing, Box box, Highlight highlight, ClientPlaces places) {
+            Tint ground = Tint.of(Ink.STAGE);
+            Tint edge = Tint.of(Ink.CARD_BORDER);
+            drawing.add(
+                    new Shape.Plate(box, ClientCard.RADIUS, ground, edge, 1.5, Shape.Dash.DASHED));
+            String shown = drawing.fit(words, box.width() - 12, TextStyle.BODY);
+            drawing.labelCentred(
+                    box.centreX(),
+                    box.centreY() - (button == null ? 0 : LINE),
+                    shown,
+                    TextStyle.BODY,
+                    Tint.of(Ink.MUTED),
+                    ground);
+            if (button != null) {
+                boolean produces = button instanceof StageButton.AddProducer;
+                String text = "+ " + say("Add one");
+                drawing.labelCentred(
+                        box.centreX(),
+                        box.centreY() + LINE,
+                        text,
+                        TextStyle.STRONG,
+                        Tint.of(Ink.ACCENT),
+                        ground);
+                drawing.add(
+                        new DrawnElement(
+                                        produces ? "first-producer" : "first-consumer",
+                                        DrawnElement.Role.BUTTON,
+                                        words,
+                                        "",
+                                        say(produces ? "New producer" : "New consumer"),
+                                        box)
+                                .with(button));
+            }
+        }
+    }
+}

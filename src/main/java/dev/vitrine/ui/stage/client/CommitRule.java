@@ -1,0 +1,70 @@
+package dev.vitrine.ui.stage.client;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.ChangeableSetting;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.stage.content.ClientColours;
+import dev.vitrine.ui.stage.content.StageClient;
+import dev.vitrine.ui.stage.content.StageOptions;
+import dev.vitrine.ui.stage.part.CardNote;
+import dev.vitrine.ui.stage.part.CardPart;
+import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.workload.ConsumerPlan.Commit;
+import dev.vitrine.workload.ShownConsumer;
+
+import java.util.List;
+
+/// Says on a consumer's card when it commits, while a text refers to that.
+///
+/// @param width of the note
+record CommitRule(
+        DrawingBuilder drawing, StageOptions options, StageClient consumer, double width) {
+    List<CardPart> parts() {
+        ClientView view = consumer.view();
+        SignMeaning meaning =
+                SignMeaning.of(
+                        Sign.COMMIT_RULE,
+                        ClientColours.ink(consumer),
+                        new Subject.OfClient(consumer.name()),
+                        new Subject.OfGroup(consumer.groupName()));
+        if (view == null || !options.refersTo(meaning)) {
+            return List.of();
+        }
+        String words = words(view);
+        if (words.isEmpty()) {
+            return List.of();
+        }
+        List<CardPart> lines =
+                CardPart.Line.wrapped(
+                        drawing, words, TextStyle.NAME, Ink.TEXT, CardNote.inner(width));
+        return List.of(new CardNote("commit-rule-" + view.name(), lines, false, meaning));
+    }
+
+    /// Empty if the rule is not known.
+    private static String words(ClientView view) {
+        if (new ShownConsumer(view.settings()).commitsInTransactions()) {
+            return say("Its offset is part of the transaction.");
+        }
+        for (Commit each : Commit.values()) {
+            if (each.text().equals(view.settings().get(ChangeableSetting.COMMIT))) {
+                return words(each);
+            }
+        }
+        return "";
+    }
+
+    private static String words(Commit commit) {
+        return switch (commit) {
+            case AUTO -> say("It commits by itself, but only when it asks for more records.");
+            case BEFORE_PROCESSING -> say("It commits first, and then it works.");
+            case AFTER_PROCESSING -> say("It works first, and then it commits.");
+            case NEVER -> say("It never commits.");
+        };
+    }
+}

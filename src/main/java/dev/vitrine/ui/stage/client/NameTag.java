@@ -1,0 +1,90 @@
+package dev.vitrine.ui.stage.client;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.projection.snapshot.ClientRun;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.model.Forms;
+import dev.vitrine.ui.stage.content.ClientColours;
+import dev.vitrine.ui.stage.content.Membership;
+import dev.vitrine.ui.stage.content.StageClient;
+import dev.vitrine.ui.stage.content.StageContent;
+import dev.vitrine.ui.stage.content.StageOptions;
+import dev.vitrine.ui.stage.part.CardNote;
+import dev.vitrine.ui.stage.part.CardPart;
+import dev.vitrine.ui.theme.Ink;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// The fixed name by which a coordinator knows a client: its `group.instance.id`, or its
+/// `transactional.id` with its producer epoch.
+///
+/// @param width of the tag
+record NameTag(DrawingBuilder drawing, StageContent content, StageClient client, double width) {
+    /// The tag, if the client has one.
+    List<CardPart> parts() {
+        ClientView view = client.view();
+        StageOptions options = content.options();
+        if (view == null) {
+            return List.of();
+        }
+        String id = transactionalId(view);
+        if (!id.isEmpty() && options.explains(Term.TRANSACTION)) {
+            return ofProducer(view, id);
+        }
+        String instance = new Membership(client).instanceId();
+        return instance.isEmpty() || !options.explains(Term.STATIC_MEMBER)
+                ? List.of()
+                : tag(setting(Membership.INSTANCE_ID, instance), false);
+    }
+
+    private static String transactionalId(ClientView view) {
+        return view.settings().getOrDefault(Forms.TRANSACTIONAL_ID, "");
+    }
+
+    /// The epoch matters once there is a second producer with the same id.
+    private List<CardPart> ofProducer(ClientView view, String id) {
+        List<CardPart> lines = setting(Forms.TRANSACTIONAL_ID, id);
+        List<Integer> epochs =
+                content.left().stream()
+                        .filter(each -> transactionalId(each).equals(id))
+                        .map(each -> each.run().producerEpoch())
+                        .toList();
+        int epoch = view.run().producerEpoch();
+        if (epoch != ClientRun.UNKNOWN
+                && (epochs.size() > 1 || content.options().explains(Term.FENCED_PRODUCER))) {
+            String words = say("producer epoch %s", epoch);
+            lines.add(CardPart.Line.of(words, TextStyle.STRONG, Ink.TEXT));
+        }
+        boolean isOutdated =
+                epoch != ClientRun.UNKNOWN && epochs.stream().anyMatch(each -> each > epoch);
+        return tag(lines, isOutdated);
+    }
+
+    /// In one line if it fits.
+    private List<CardPart> setting(String name, String value) {
+        CardPart.Span first = new CardPart.Span(name, TextStyle.BODY, Ink.MUTED);
+        CardPart.Span second = new CardPart.Span(value, TextStyle.STRONG, Ink.TEXT);
+        CardPart.Line both = new CardPart.Line(List.of(first, second));
+        return new ArrayList<>(
+                both.width(drawing) <= CardNote.inner(width)
+                        ? List.of(both)
+                        : List.of(
+                                new CardPart.Line(List.of(first)),
+                                new CardPart.Line(List.of(second))));
+    }
+
+    private List<CardPart> tag(List<CardPart> lines, boolean isOutdated) {
+        Ink ink = isOutdated ? Ink.WARNING_TEXT : ClientColours.ink(client);
+        Subject subject = new Subject.OfClient(client.name());
+        SignMeaning meaning = SignMeaning.of(Sign.NAME_TAG, ink, subject);
+        return List.of(new CardNote("name-tag-" + client.name(), lines, isOutdated, meaning));
+    }
+}

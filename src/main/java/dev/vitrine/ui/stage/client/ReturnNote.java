@@ -1,0 +1,29 @@
+package dev.vitrine.ui.stage.client;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.projection.snapshot.GroupHistory.MemberPast;
+import dev.vitrine.ui.stage.content.Membership;
+import dev.vitrine.ui.stage.content.StageClient;
+import dev.vitrine.ui.stage.part.CardPart;
+import dev.vitrine.ui.theme.Ink;
+
+import java.util.List;
+
+/// Says that a static member has got the place of an earlier one with its name, until the group
+/// next rebalances.
+record ReturnNote(NoteOnCard note, StageClient consumer) {
+    List<CardPart> parts() {
+        MemberPast former =
+                note.isWanted(Sign.SAME_PLACE) ? new Membership(consumer).replaced() : null;
+        if (former == null || !consumer.isHere()) {
+            return List.of();
+        }
+        String words =
+                former.clientId().equals(consumer.name())
+                        ? say("is back in its place, without a rebalance")
+                        : say("same name: it took the place of %s", former.name());
+        return note.of(Sign.SAME_PLACE, Ink.GOOD_TEXT, words);
+    }
+}

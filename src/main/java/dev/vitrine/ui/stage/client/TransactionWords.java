@@ -1,0 +1,75 @@
+package dev.vitrine.ui.stage.client;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.projection.snapshot.TransactionView;
+import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.model.Forms;
+import dev.vitrine.ui.stage.content.StageContent;
+import dev.vitrine.ui.stage.part.CardBadge;
+import dev.vitrine.ui.stage.part.CardNote;
+import dev.vitrine.ui.stage.part.CardPart;
+import dev.vitrine.ui.theme.Ink;
+
+import java.util.List;
+
+/// What the card of a client says about transactions: a producer the state of its last one, and a
+/// consumer which records it reads.
+///
+/// @param width of the words
+record TransactionWords(
+        DrawingBuilder drawing, StageContent content, ClientView client, double width) {
+    /// Nothing for a producer that a newer one has replaced: the transactions are no longer its
+    /// own.
+    List<CardPart> ofProducer() {
+        String id = client.settings().get(Forms.TRANSACTIONAL_ID);
+        for (TransactionView each : content.snapshot().transactions()) {
+            if (each.transactionalId().equals(id)
+                    && each.producerEpoch() == client.run().producerEpoch()
+                    && content.options().explains(Term.TRANSACTION)) {
+                return switch (each.state()) {
+                    case EMPTY -> List.of();
+                    case ONGOING -> pill(say("open transaction"), say("open"), Ink.ACCENT);
+                    case PREPARE_COMMIT, COMPLETE_COMMIT ->
+                            pill(say("has committed"), say("committed"), Ink.GOOD_TEXT);
+                    case PREPARE_ABORT, COMPLETE_ABORT ->
+                            pill(say("transaction aborted"), say("aborted"), Ink.MUTED);
+                };
+            }
+        }
+        return List.of();
+    }
+
+    private List<CardPart> pill(String whole, String brief, Ink ink) {
+        String text = drawing.pillWidth(whole) <= width ? whole : brief;
+        SignMeaning meaning =
+                SignMeaning.of(Sign.TRANSACTION, ink, new Subject.OfClient(client.name()));
+        return List.of(
+                new CardPart.Pill(
+                        CardBadge.pill("transaction-" + client.name(), text, true, meaning)));
+    }
+
+    /// Only for a consumer that was told which to read.
+    List<CardPart> ofConsumer(Ink ink) {
+        String level = client.settings().get(Forms.ISOLATION);
+        if (level == null || !content.options().explains(Term.READ_COMMITTED)) {
+            return List.of();
+        }
+        String text =
+                level.equals(Forms.ISOLATIONS.getLast())
+                        ? say("reads only committed")
+                        : say("reads everything");
+        List<CardPart> lines =
+                CardPart.Line.wrapped(
+                        drawing, text, TextStyle.STRONG, Ink.TEXT, CardNote.inner(width));
+        SignMeaning meaning =
+                SignMeaning.of(Sign.ISOLATION, ink, new Subject.OfClient(client.name()));
+        return List.of(new CardNote("isolation-" + client.name(), lines, false, meaning));
+    }
+}

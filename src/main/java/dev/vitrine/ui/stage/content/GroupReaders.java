@@ -1,0 +1,134 @@
+package dev.vitrine.ui.stage.content;
+
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.ChangeableSetting;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Snapshot.Consumed;
+import dev.vitrine.projection.snapshot.Snapshot.GroupView;
+import dev.vitrine.projection.snapshot.Snapshot.Lag;
+import dev.vitrine.projection.snapshot.Snapshot.MemberView;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.workload.ConsumerPlan.Commit;
+import dev.vitrine.workload.ledger.GroupPosition;
+import dev.vitrine.workload.ledger.GroupPosition.Read;
+import dev.vitrine.workload.ledger.ReadRun;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// Finds out how far a group has read a partition.
+public record GroupReaders(StageContent content, RecordContents contents) {
+    public Reader of(GroupView group, TopicPartition id) {
+        List<ClientView> clients =
+                content.snapshot().clients().stream()
+                        .filter(client -> client.group().equals(group.name()))
+                        .toList();
+        Lag lag = lag(group, id);
+        long committed = lag == null ? Lag.UNKNOWN : lag.committed();
+        GroupPosition position = contents.position(group.name(), id);
+        // The ledger knows only the consumers of this process.
+        boolean isKnown = clients.stream().allMatch(ClientView::inApp);
+        List<Read> reads = new ArrayList<>();
+        long passed = 0;
+        long knownFrom = isKnown && !clients.isEmpty() ? 0 : Long.MAX_VALUE;
+        if (position != null) {
+            passed = firstToCome(id, position, position.next());
+            knownFrom = isKnown ? position.knownFrom() : Long.MAX_VALUE;
+            reads.addAll(position.reads());
+            passed = hasJumped(id, position, committed) ? committed : passed;
+            // In a lesson the last ones are still on their way to the consumer.
+            for (long end = position.next(); !reads.isEmpty(); end = reads.removeLast().offset()) {
+                if (reads.getLast().offset() < passed || reads.getLast().offset() >= end) {
+                    break;
+                }
+            }
+        } else if (!Reader.has(
+                clients, ChangeableSetting.COMMIT, Commit.BEFORE_PROCESSING.text())) {
+            // It began at the end of the log.
+            passed = committed;
+        }
+        return new Reader(
+                group,
+                lag == null ? Lag.UNKNOWN : next(group, lag),
+                committed,
+                lag != null && owner(group, lag) != null,
+                clients,
+                reads,
+                passed,
+                knownFrom,
+                ClientColours.of(group));
+    }
+
+    /// The first record that has not arrived at the consumer in the picture; otherwise `next`. The
+    /// ledger knows a read before the consumer reports it, and only the report starts its way.
+    private long firstToCome(TopicPartition id, GroupPosition position, long next) {
+        long first = content.firstOnTheWay(id, position.consumer(), next);
+        ClientView consumer = content.snapshot().client(position.consumer());
+        boolean travels = content.options().isLesson() && !content.isStill();
+        if (!travels || consumer == null || !consumer.inApp()) {
+            return first;
+        }
+        Consumed totals = consumer.consumed();
+        long arrived =
+                Math.max(consumer.run().recordsBefore(), totals == null ? 0 : totals.consumed());
+        return contents.readsSince(consumer.name(), arrived).stream()
+                .filter(run -> run.id().equals(id))
+                .mapToLong(ReadRun::from)
+                .reduce(first, Math::min);
+    }
+
+    /// Whether a group has jumped over deleted records, and has read nothing since.
+    private boolean hasJumped(TopicPartition id, GroupPosition position, long committed) {
+        PartitionView view = content.snapshot().partition(id.topic(), id.partition());
+        ReplicaView log = view == null ? null : view.log(view.leader());
+        return log != null
+                && position.next() < log.logStartOffset()
+                && committed >= log.logStartOffset();
+    }
+
+    private static @Nullable Lag lag(GroupView group, TopicPartition id) {
+        return group.lags().stream().filter(lag -> lag.id().equals(id)).findFirst().orElse(null);
+    }
+
+    /// The position of the consumer that owns the partition, as the ledger knows it. It knows only
+    /// this process's consumers, and only after their first read. Without an owner it is the
+    /// committed offset, where the next owner starts.
+    private long next(GroupView group, Lag lag) {
+        ClientView owner = owner(group, lag);
+        if (owner == null) {
+            return lag.committed();
+        }
+        GroupPosition position = contents.position(group.name(), lag.id());
+        if (position != null && position.consumer().equals(owner.name())) {
+            PartitionView view =
+                    content.snapshot().partition(lag.id().topic(), lag.id().partition());
+            ReplicaView log = view == null ? null : view.log(view.leader());
+            if (hasJumped(lag.id(), position, lag.committed())
+                    || position.endsLate(lag.committed())) {
+                return lag.committed();
+            }
+            long next = log == null ? position.next() : log.afterMarkers(position.next());
+            return firstToCome(lag.id(), position, next);
+        }
+        return owner.inApp() ? lag.committed() : -1;
+    }
+
+    private @Nullable ClientView owner(GroupView group, Lag lag) {
+        if (Membership.unowned(group).contains(lag.id())) {
+            return null;
+        }
+        for (MemberView member : group.members()) {
+            if (member.memberId().equals(lag.memberId())) {
+                return content.snapshot().clients().stream()
+                        .filter(client -> client.name().equals(Membership.clientOf(group, member)))
+                        .filter(ClientView::isHere)
+                        .findFirst()
+                        .orElse(null);
+            }
+        }
+        return null;
+    }
+}

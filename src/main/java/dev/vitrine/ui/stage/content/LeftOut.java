@@ -1,0 +1,190 @@
+package dev.vitrine.ui.stage.content;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Snapshot.GroupView;
+import dev.vitrine.projection.snapshot.Snapshot.TopicView;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.ui.theme.Tint;
+
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The topics and clients that a step does not need. They leave the stage, and the rest gets their
+/// room.
+///
+/// A topic stays from the first to the last step of a chapter that needs it, so that the layout
+/// seldom changes. Clients leave with their topics. A closed client also leaves when the rest of
+/// the chapter does not need it.
+public record LeftOut(List<String> topics, Set<String> clients) {
+    static final LeftOut NOTHING = new LeftOut(List.of(), Set.of());
+
+    /// All other topics, and the clients that use only those.
+    static LeftOut besides(String topic, Snapshot snapshot) {
+        Set<String> clients = new HashSet<>();
+        for (ClientView client : snapshot.clients()) {
+            Set<String> used = topicsOf(client, snapshot);
+            if (!used.isEmpty() && !used.contains(topic)) {
+                clients.add(client.name());
+            }
+        }
+        return new LeftOut(
+                usersTopics(snapshot).filter(each -> !each.equals(topic)).toList(), clients);
+    }
+
+    static LeftOut of(StepNeeds needs, StageOptions options, Snapshot snapshot) {
+        Set<Subject> now = new HashSet<>(needs.now());
+        options.turn().forEach(action -> now.addAll(StepNeeds.things(action)));
+        Set<Subject> fromNow = new HashSet<>(now);
+        fromNow.addAll(needs.later());
+        Set<String> shown = shownTopics(needs, now, snapshot);
+        Set<String> clients = new HashSet<>();
+        for (ClientView client : snapshot.clients()) {
+            Set<String> used = topicsOf(client, snapshot);
+            boolean isElsewhere = !used.isEmpty() && Collections.disjoint(used, shown);
+            boolean isOver =
+                    !client.isHere()
+                            && !needs.showsClosed()
+                            && !fromNow.contains(new Subject.OfClient(client.name()))
+                            && !standsForGroup(client, now, snapshot);
+            if (isElsewhere
+                    || isOver
+                    || isBystander(client, needs.ofChapter(), snapshot)
+                    || (!needs.showsClosed() && used.isEmpty() && isGoneUnnamed(client, options))) {
+                clients.add(client.name());
+            }
+        }
+        return new LeftOut(
+                usersTopics(snapshot).filter(topic -> !shown.contains(topic)).toList(), clients);
+    }
+
+    /// Whether the chapter is about other groups of a consumer's topics.
+    private static boolean isBystander(ClientView client, Set<Subject> needed, Snapshot snapshot) {
+        Set<String> groups =
+                snapshot.clients().stream()
+                        .filter(each ->
+                                !each.group().isEmpty()
+                                        && !Collections.disjoint(each.topics(), client.topics()))
+                        .filter(each ->
+                                needed.contains(new Subject.OfClient(each.name()))
+                                        || needed.contains(new Subject.OfGroup(each.group())))
+                        .map(ClientView::group)
+                        .collect(Collectors.toSet());
+        return !client.group().isEmpty() && !groups.isEmpty() && !groups.contains(client.group());
+    }
+
+    /// For a client without a topic, such as one that closed before its topic was deleted.
+    private static boolean isGoneUnnamed(ClientView client, StageOptions options) {
+        Subject subject = new Subject.OfClient(client.name());
+        return !client.isHere()
+                && client.group().isEmpty()
+                && options.references().stream()
+                        .noneMatch(each -> each.subjects().contains(subject));
+    }
+
+    private static Set<String> shownTopics(StepNeeds needs, Set<Subject> now, Snapshot snapshot) {
+        Set<String> later = topicsOf(needs.later(), snapshot);
+        Set<String> shown = topicsOf(now, snapshot);
+        List<Set<String>> earlier =
+                needs.earlier().reversed().stream().map(each -> topicsOf(each, snapshot)).toList();
+        if (shown.isEmpty()) {
+            // The step is about the same topics as the one before.
+            shown.addAll(
+                    earlier.stream().filter(each -> !each.isEmpty()).findFirst().orElse(later));
+        }
+        earlier.stream().flatMap(Set::stream).filter(later::contains).forEach(shown::add);
+        if (shown.isEmpty()) {
+            usersTopics(snapshot).forEach(shown::add);
+        }
+        // The lines of a running client need all its topics.
+        for (ClientView client : snapshot.clients()) {
+            Set<String> used = topicsOf(client, snapshot);
+            if (client.isHere() && !Collections.disjoint(used, shown)) {
+                shown.addAll(used);
+            }
+        }
+        return shown;
+    }
+
+    /// Whether its group still counts it as a member, or would have no frame without it.
+    private static boolean standsForGroup(ClientView client, Set<Subject> now, Snapshot snapshot) {
+        GroupView group = snapshot.group(client.group());
+        boolean isMember =
+                group != null
+                        && group.members().stream()
+                                .anyMatch(each ->
+                                        Membership.clientOf(group, each).equals(client.name()));
+        return isMember
+                || (now.contains(new Subject.OfGroup(client.group()))
+                        && clientsOf(client.group(), snapshot).noneMatch(ClientView::isHere));
+    }
+
+    private static Stream<ClientView> clientsOf(String group, Snapshot snapshot) {
+        return snapshot.clients().stream().filter(each -> each.group().equals(group));
+    }
+
+    private static Stream<String> usersTopics(Snapshot snapshot) {
+        return snapshot.topics().stream().filter(each -> !each.internal()).map(TopicView::name);
+    }
+
+    /// Only those that exist.
+    private static Set<String> topicsOf(Collection<Subject> things, Snapshot snapshot) {
+        Set<String> named = new HashSet<>();
+        for (Subject thing : things) {
+            switch (thing) {
+                case Subject.OfTopic topic -> named.add(topic.topic());
+                case Subject.OfPartition partition -> named.add(partition.topic());
+                case Subject.OfClient(String name) ->
+                        Stream.ofNullable(snapshot.client(name))
+                                .forEach(client -> named.addAll(topicsOf(client, snapshot)));
+                case Subject.OfGroup(String name) ->
+                        clientsOf(name, snapshot)
+                                .forEach(client -> named.addAll(topicsOf(client, snapshot)));
+                default -> {}
+            }
+        }
+        return usersTopics(snapshot)
+                .filter(named::contains)
+                .collect(Collectors.toCollection(HashSet::new));
+    }
+
+    private static Set<String> topicsOf(ClientView client, Snapshot snapshot) {
+        Set<String> used = new HashSet<>(client.topics());
+        client.links().stream()
+                .flatMap(link -> Stream.concat(link.produced().stream(), link.fetched().stream()))
+                .forEach(id -> used.add(id.topic()));
+        return usersTopics(snapshot).filter(used::contains).collect(Collectors.toSet());
+    }
+
+    /// Whether a broker has a replica of one of the topics.
+    public boolean hasReplicaOn(int node, Snapshot snapshot) {
+        return snapshot.partitions().stream()
+                .anyMatch(each ->
+                        topics.contains(each.id().topic()) && each.replicas().contains(node));
+    }
+
+    /// Names the topics below the brokers, so that nobody takes them for deleted.
+    public void draw(DrawingBuilder drawing, Box line) {
+        if (!topics.isEmpty()) {
+            String words = say("not shown: %s", String.join(", ", topics));
+            drawing.labelRight(
+                    line.right(),
+                    line.centreY(),
+                    drawing.fit(words, line.width(), TextStyle.BODY),
+                    TextStyle.BODY,
+                    Ink.MUTED,
+                    Tint.of(Ink.STAGE));
+        }
+    }
+}

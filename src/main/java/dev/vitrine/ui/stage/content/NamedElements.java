@@ -1,0 +1,194 @@
+package dev.vitrine.ui.stage.content;
+
+import dev.vitrine.lesson.Reference;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.ViewDirective.Target;
+import dev.vitrine.projection.snapshot.Snapshot.Range;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.sign.Dropped;
+import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.ui.theme.Tint;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/// The elements of the stage that a phrase refers to.
+public record NamedElements(Reference reference, List<DrawnElement> elements) {
+    /// The smallest width and height of such an element, in pixels of the screen.
+    public static final double SIDE_MIN = 14;
+
+    private static final String FEWER =
+            "Use fewer brokers, partitions or groups, or shorter names.";
+
+    private static final double RING_GAP = 3;
+    private static final double RING_RADIUS = 8;
+    private static final double RING_WIDTH = 2.5;
+
+    /// @param all the elements of a drawing
+    public static NamedElements of(Reference reference, List<DrawnElement> all) {
+        List<Subject> things = reference.subjects();
+        boolean isKnown = things.size() == reference.things().size();
+        return new NamedElements(
+                reference,
+                all.stream().filter(each -> isKnown && isNamed(each, reference, things)).toList());
+    }
+
+    /// The elements that stand for a thing itself, and for no sign of it.
+    public static List<DrawnElement> ofThing(Subject thing, List<DrawnElement> all) {
+        List<Target> things = List.of(new Target.OfThing(thing));
+        return of(new Reference("", "", "", false, "", null, things, null), all).elements();
+    }
+
+    private static boolean isNamed(
+            DrawnElement element, Reference reference, List<Subject> things) {
+        SignMeaning meaning = meaning(element);
+        if (meaning == null
+                || meaning.sign() != reference.sign()
+                || !things.stream().allMatch(meaning::isAbout)) {
+            return false;
+        }
+        if (reference.sign() == null && element.role() == DrawnElement.Role.REPLICA) {
+            // A broker alone means its card, not the logs on it.
+            return !(things.getFirst() instanceof Subject.OfNode);
+        }
+        Range wanted = reference.offsets();
+        Range at = meaning.offsets();
+        return wanted == null || (at != null && at.from() < wanted.to() && wanted.from() < at.to());
+    }
+
+    private static @Nullable SignMeaning meaning(DrawnElement element) {
+        if (element.value() instanceof SignMeaning meaning) {
+            return meaning;
+        }
+        Subject thing = element.subject();
+        return switch (element.role()) {
+            case BROKER, CLIENT, GROUP, REPLICA ->
+                    thing == null ? null : new SignMeaning(null, List.of(thing), null, Ink.TEXT);
+            default -> null;
+        };
+    }
+
+    /// The reference with the smallest element at a point; null if none has one there.
+    public static @Nullable Reference at(
+            double x, double y, List<Reference> references, List<DrawnElement> all) {
+        record Hit(Reference reference, Box box) {}
+        return references.stream()
+                .flatMap(each ->
+                        of(each, all).elements.stream().map(at -> new Hit(each, at.bounds())))
+                .filter(hit -> hit.box.contains(x, y))
+                .min(Comparator.comparingDouble(hit -> hit.box.area()))
+                .map(Hit::reference)
+                .orElse(null);
+    }
+
+    /// The colour of the phrase.
+    public Ink ink() {
+        return elements.stream()
+                .map(NamedElements::meaning)
+                .filter(Objects::nonNull)
+                .map(SignMeaning::ink)
+                .findFirst()
+                .orElse(Ink.TEXT);
+    }
+
+    /// Why a student cannot see them, as a clause for the author of the lesson.
+    ///
+    /// @param visible the part of the drawing that is on the screen
+    /// @param scale pixels of the screen for one of the drawing
+    public Optional<String> problem(Box visible, double scale) {
+        if (elements.isEmpty()) {
+            return Optional.of("the stage does not show it");
+        }
+        Range wanted = reference.offsets();
+        long missing = wanted == null ? 0 : firstMissing(wanted);
+        if (wanted != null && missing < wanted.to()) {
+            return Optional.of("the stage does not show it at offset " + missing);
+        }
+        for (DrawnElement each : elements) {
+            Box box = each.bounds();
+            double side = Math.min(box.width(), box.height()) * scale;
+            if (!visible.inset(-1).contains(box)) {
+                return Optional.of("it is cut off");
+            } else if (side < SIDE_MIN) {
+                return Optional.of(
+                        "it has only %d pixels, and needs %d"
+                                .formatted((int) side, (int) SIDE_MIN));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /// Why the stage does not show what a text refers to, and what to change: sentences for the
+    /// author of the lesson.
+    ///
+    /// @param all the elements of the drawing
+    public String advice(List<DrawnElement> all) {
+        Sign sign = reference.sign();
+        for (DrawnElement each : all) {
+            if (each.value() instanceof Dropped(SignMeaning meaning, Dropped.Cause cause)
+                    && meaning.sign() == sign
+                    && reference.subjects().stream().allMatch(meaning::isAbout)) {
+                return switch (cause) {
+                    case NO_ROOM -> "It has no room. " + FEWER;
+                    case NOT_IN_GRID ->
+                            "This cluster needs the grid, which lacks this sign. Use one broker or"
+                                    + " one partition, or refer to another sign.";
+                };
+            }
+        }
+        boolean areThere =
+                reference.subjects().stream()
+                        .allMatch(thing ->
+                                all.stream()
+                                        .map(NamedElements::meaning)
+                                        .anyMatch(meaning ->
+                                                meaning != null && meaning.isAbout(thing)));
+        if (!elements.isEmpty() && reference.offsets() == null) {
+            return FEWER;
+        }
+        if (sign == null || !areThere) {
+            return "What it names does not exist at this moment, or has no room. Refer to it after"
+                    + " the step that makes it, or use fewer topics and clients.";
+        }
+        if (sign == Sign.RECORDS) {
+            return "The log has no such record yet, or too many records for the room. Wait for the"
+                    + " record, or name newer or fewer ones.";
+        }
+        return "The sign is %s. It is drawn only while it is true and has room. Wait for it, or use fewer brokers, partitions or groups."
+                .formatted(sign.meaning());
+    }
+
+    private long firstMissing(Range wanted) {
+        long next = wanted.from();
+        for (Range at :
+                elements.stream()
+                        .map(NamedElements::meaning)
+                        .filter(Objects::nonNull)
+                        .map(SignMeaning::offsets)
+                        .filter(Objects::nonNull)
+                        .sorted(Comparator.comparingLong(Range::from))
+                        .toList()) {
+            next = at.from() <= next ? Math.max(next, at.to()) : next;
+        }
+        return next;
+    }
+
+    /// Draws a ring around each element.
+    public void light(DrawingBuilder drawing) {
+        Tint tint = Tint.of(ink());
+        for (DrawnElement each : elements) {
+            Box ring = each.bounds().inset(-RING_GAP);
+            drawing.add(
+                    new Shape.Plate(ring, RING_RADIUS, null, tint, RING_WIDTH, Shape.Dash.SOLID));
+        }
+    }
+}

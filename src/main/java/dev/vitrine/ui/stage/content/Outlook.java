@@ -1,0 +1,106 @@
+package dev.vitrine.ui.stage.content;
+
+import dev.vitrine.lesson.Action;
+import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.Reference;
+import dev.vitrine.lesson.Spot;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.workload.ConsumerPlan;
+import dev.vitrine.workload.ProducerPlan;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// What a chapter will show until its end. The stage makes room for it from the first step on, so
+/// that nothing moves later. It comes from the lesson file, and not from the cluster.
+///
+/// @param references those of all its steps
+/// @param terms those that the lesson has introduced by its end
+/// @param asksForOffset whether the answer to a question is a place in a log
+/// @param records how many the fullest partition of each topic may have by its end
+/// @param producers those that run at some time of the chapter, like `consumers`
+/// @param hasRights whether the lesson has users or ACLs
+public record Outlook(
+        Lesson.Picture picture,
+        List<Reference> references,
+        Set<Term> terms,
+        boolean asksForOffset,
+        Map<String, Long> records,
+        List<ProducerPlan> producers,
+        List<ConsumerPlan> consumers,
+        boolean hasRights) {
+    /// Only the present state counts.
+    public static final Outlook NONE = of(Lesson.Picture.AUTO);
+
+    public static Outlook of(Lesson.Picture picture) {
+        return new Outlook(
+                picture, List.of(), Set.of(), false, Map.of(), List.of(), List.of(), false);
+    }
+
+    /// @param index of the chapter, from 0
+    static Outlook of(Lesson lesson, int index) {
+        Lesson.Chapter chapter = lesson.chapters().get(index);
+        Lesson soFar = lesson.withChapters(lesson.chapters().subList(0, index + 1));
+        List<Action> actions = new ArrayList<>(soFar.actions());
+        List<Reference> references = new ArrayList<>(lesson.referencesOfResults());
+        chapter.steps().forEach(step -> references.addAll(step.guidance().references()));
+        if (index == lesson.chapters().size() - 1) {
+            references.addAll(lesson.trial().references());
+            lesson.trial().controls().forEach(control -> actions.addAll(control.actions()));
+        }
+        Map<String, ProducerPlan> producers = new LinkedHashMap<>();
+        Map<String, ConsumerPlan> consumers = new LinkedHashMap<>();
+        int before = lesson.withChapters(lesson.chapters().subList(0, index)).actions().size();
+        Set<String> ended = new HashSet<>();
+        ExpectedRecords expected = new ExpectedRecords();
+        for (int i = 0; i < actions.size(); i++) {
+            boolean isEarlier = i < before;
+            expected.add(actions.get(i));
+            switch (actions.get(i)) {
+                case Action.StartProducer(var plan) -> {
+                    producers.put(plan.name(), plan);
+                    ended.remove(plan.name());
+                }
+                case Action.StartConsumer(var plan) -> {
+                    consumers.put(plan.name(), plan);
+                    ended.remove(plan.name());
+                }
+                case Action.StopClient(String client) when isEarlier -> ended.add(client);
+                case Action.CrashClient(String client) when isEarlier -> ended.add(client);
+                default -> {}
+            }
+        }
+        ended.removeIf(client -> names(references, new Subject.OfClient(client)));
+        producers.keySet().removeAll(ended);
+        consumers.keySet().removeAll(ended);
+        consumers.values().forEach(expected::addResults);
+        List<Spot> offsets =
+                chapter.steps().stream().flatMap(StepNeeds::spots).filter(Spot::isOffset).toList();
+        offsets.forEach(expected::add);
+        return new Outlook(
+                chapter.picture(),
+                references,
+                Set.copyOf(soFar.introduces()),
+                !offsets.isEmpty(),
+                expected.fullest(),
+                List.copyOf(producers.values()),
+                List.copyOf(consumers.values()),
+                actions.stream()
+                        .anyMatch(each ->
+                                each instanceof Action.SetAcl || each instanceof Action.SetUser));
+    }
+
+    private static boolean names(List<Reference> references, Subject thing) {
+        return references.stream().anyMatch(each -> each.subjects().contains(thing));
+    }
+
+    /// Whether a text refers to a thing, or to a sign of it.
+    boolean names(Subject thing) {
+        return names(references, thing);
+    }
+}

@@ -1,0 +1,18 @@
+package dev.vitrine.ui.stage.part;
+
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.draw.DrawnElement;
+
+import java.util.List;
+
+/// What a button in a column of clients asks for, while the user explores.
+public sealed interface StageButton extends DrawnElement.Value {
+    record AddProducer() implements StageButton {}
+
+    record AddConsumer() implements StageButton {}
+
+    /// A list of the clients and groups that have no room.
+    record More(List<Hidden> hidden) implements StageButton {}
+
+    record Hidden(String name, Subject subject) {}
+}

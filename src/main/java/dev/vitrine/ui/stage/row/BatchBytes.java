@@ -1,0 +1,123 @@
+package dev.vitrine.ui.stage.row;
+
+import static dev.vitrine.text.Texts.say;
+import static dev.vitrine.ui.draw.NumberFormats.kilobytes;
+
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.log.Cell;
+import dev.vitrine.ui.log.StoredBatch;
+import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.ui.theme.Tint;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// A bracket and a bar for the bytes of each stored batch. The outline of a bar is the size without
+/// compression. All bars of a log have the same scale.
+record BatchBytes(SignLines lines, Ink ink) {
+    /// Keeps the brackets of neighbours apart.
+    private static final double INSET = 2;
+
+    private static final double HOOK = 5;
+
+    /// From the bracket to the bar.
+    private static final double AIR = 3;
+
+    private static final double PADDING = 5;
+    private static final double RADIUS = 3;
+
+    void draw(Box line, List<Cell> cells) {
+        List<StoredBatch> batches = StoredBatch.of(cells);
+        double perByte =
+                batches.stream()
+                        .mapToDouble(batch ->
+                                span(line, batch).width() / Math.max(1, batch.plainBytes()))
+                        .min()
+                        .orElse(0);
+        for (StoredBatch batch : batches) {
+            Box span = span(line, batch);
+            List<Subject> about = new ArrayList<>(List.of(lines.replica()));
+            cells.stream()
+                    .filter(cell -> cell.offset() == batch.from())
+                    .flatMap(cell -> Stream.ofNullable(cell.record()))
+                    .flatMap(record -> Stream.ofNullable(record.id()))
+                    .forEach(id -> about.add(new Subject.OfClient(id.producer())));
+            if (lines.take(span)) {
+                draw(batch, span, perByte, about);
+            }
+        }
+    }
+
+    private Box span(Box line, StoredBatch batch) {
+        Box cells = lines.at(line, batch.from(), batch.to());
+        return SignLines.in(line, cells.x() + INSET, cells.width() - 2 * INSET);
+    }
+
+    private void draw(StoredBatch batch, Box span, double perByte, List<Subject> about) {
+        DrawingBuilder drawing = lines.drawing();
+        Tint fill = Tint.of(ink);
+        drawing.add(StoredBatch.bracket(span.x(), span.right(), span.y(), HOOK, fill));
+        Box whole =
+                new Box(
+                        span.x(),
+                        span.y() + AIR,
+                        Math.max(2, Math.round(batch.plainBytes() * perByte)),
+                        span.height() - 1);
+        double width =
+                Math.clamp(Math.round(batch.size().batchBytes() * perByte), 2, whole.width());
+        drawing.add(new Shape.Plate(whole, RADIUS, null, fill, 1, Shape.Dash.DASHED));
+        drawing.add(
+                new Shape.Plate(
+                        SignLines.in(whole, whole.x(), width),
+                        RADIUS,
+                        fill,
+                        null,
+                        0,
+                        Shape.Dash.SOLID));
+        boolean isInside = 2 * width >= span.width();
+        double room = (isInside ? width : span.width() - width) - 2 * PADDING;
+        List<String> texts = texts(batch);
+        String text =
+                texts.stream()
+                        .filter(each -> drawing.width(each, TextStyle.STRONG) <= room)
+                        .findFirst()
+                        .orElse(texts.getLast());
+        if (drawing.width(text, TextStyle.STRONG) <= room + PADDING) {
+            drawing.label(
+                    whole.x() + (isInside ? 0 : width) + PADDING,
+                    whole.centreY(),
+                    text,
+                    TextStyle.STRONG,
+                    isInside ? lines.track().palette().letterOn(fill) : ink,
+                    isInside ? fill : lines.track().on());
+        }
+        for (Sign sign : List.of(Sign.BATCH, Sign.BATCH_BYTES)) {
+            Box box =
+                    sign == Sign.BATCH
+                            ? span.union(lines.track().cell(batch.from()))
+                            : SignLines.in(whole, span.x(), span.width());
+            drawing.sign(
+                    lines.log().row().id(sign.word()) + "-" + batch.from(),
+                    sign == Sign.BATCH ? say("one batch") : texts.getFirst(),
+                    box,
+                    new SignMeaning(sign, about, null, ink).at(batch.from(), batch.to()));
+        }
+    }
+
+    /// The longest first.
+    private static List<String> texts(StoredBatch batch) {
+        String size = kilobytes(batch.size().batchBytes());
+        if (!batch.isCompressed()) {
+            return List.of(say("%s, not compressed", size), size);
+        }
+        String named = batch.size().compression() + ": " + size;
+        return List.of(say("%s instead of %s", named, kilobytes(batch.plainBytes())), named, size);
+    }
+}

@@ -1,0 +1,240 @@
+package dev.vitrine.ui.stage.rule;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Snapshot.TopicView;
+import dev.vitrine.run.RecordRow;
+import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.log.Cell;
+import dev.vitrine.ui.log.RecordState;
+import dev.vitrine.ui.model.TransactionPart;
+import dev.vitrine.ui.sign.Note;
+import dev.vitrine.ui.sign.Note.Look;
+import dev.vitrine.ui.stage.content.CellRun;
+import dev.vitrine.ui.stage.content.KeyedRecords;
+import dev.vitrine.ui.stage.content.Reader;
+import dev.vitrine.ui.stage.content.Readings;
+import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.workload.ShownConsumer;
+import dev.vitrine.workload.ledger.RecordFate;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/// What went wrong when a group read a record: it failed on it, skipped it, missed it, or read it
+/// twice.
+final class ReadingRule implements SignRule {
+    /// The most records that are compared, from the end of a dead-letter topic.
+    private static final int COPIES_MAX = 20;
+
+    @Override
+    public void ofReplica(ShownReplica replica, Notes notes) {
+        List<Readings> groups = replica.readings(notes.contents());
+        for (Readings group : groups) {
+            Reader reader = group.reader();
+            failure(replica, group, notes);
+            Notes.runs(group.cells(), cell -> copied(replica, reader, cell, notes))
+                    .forEach(notes::add);
+            CellRun.of(group.cells(), cell -> isMissed(replica, cell, reader, notes) ? true : null)
+                    .forEach(run -> missed(replica, reader, run.from(), run.to(), notes));
+            Notes.runs(
+                            group.cells(),
+                            cell ->
+                                    word(
+                                            replica,
+                                            cell,
+                                            group,
+                                            notes.content()
+                                                            .readingGroups()
+                                                            .shown(replica.id())
+                                                            .size()
+                                                    > 1))
+                    .forEach(notes::add);
+        }
+        if (replica.isLeader() && groups.isEmpty() && notes.explains(Term.DEAD_LETTER_TOPIC)) {
+            notes.content().snapshot().clients().stream()
+                    .filter(client ->
+                            new ShownConsumer(client.settings())
+                                    .deadLetterTopic()
+                                    .equals(replica.id().topic()))
+                    .limit(1)
+                    .map(client -> say("copies of what %s cannot process", client.name()))
+                    .forEach(text ->
+                            notes.addIfWanted(
+                                    replica.note(
+                                            Sign.DEAD_LETTER,
+                                            Ink.WARNING_TEXT,
+                                            Look.PILL,
+                                            text,
+                                            say("dead letters"))));
+        }
+    }
+
+    private static @Nullable Note word(
+            ShownReplica replica, Cell cell, Readings readings, boolean isOneOfSeveral) {
+        Reader reader = readings.reader();
+        String group = reader.group().name();
+        int times = readings.of(cell).size();
+        if (times > 1) {
+            SignMeaning meaning = reader.meaning(Sign.TWICE, Ink.WARNING_TEXT, replica.subject());
+            String whole = times == 2 ? say("read twice") : say("read %s times", times);
+            return replica.note("twice-" + group, meaning, Look.BAR, whole, "×" + times)
+                    .withTip(say("Read more than once by %s", group));
+        }
+        if (cell.part() == TransactionPart.ABORTED
+                && reader.skipsAborted()
+                && cell.offset() < readings.next()) {
+            SignMeaning meaning = reader.meaning(Sign.SKIPPED, reader.textInk(), replica.subject());
+            return replica.note("left-out-" + group, meaning, Look.BAR, say("not read"), "–")
+                    .withTip(cell.part().text());
+        }
+        return readings.hasSkipped(cell)
+                ? replica.note(
+                                "skipped-" + group,
+                                reader.meaning(Sign.SKIPPED, Ink.DANGER_TEXT, replica.subject()),
+                                Look.BAR,
+                                isOneOfSeveral ? say("skipped by %s", group) : say("skipped"),
+                                say("skipped"))
+                        .withTip(say("Skipped by %s: it was never read", group))
+                : null;
+    }
+
+    /// At the record on which the consumers failed, after which no other one has started.
+    private static void failure(ShownReplica replica, Readings readings, Notes notes) {
+        Reader reader = readings.reader();
+        List<ClientView> failed =
+                reader.clients().stream()
+                        .sorted(Comparator.comparingLong(client -> -client.run().startedAtMs()))
+                        .takeWhile(client ->
+                                Objects.equals(client.exception(), Readings.PROCESSING_EXCEPTION))
+                        .toList();
+        SignMeaning meaning = reader.meaning(Sign.FAILURE, Ink.DANGER_TEXT, replica.subject());
+        readings.cells().stream()
+                .filter(cell -> cell.offset() >= reader.committed())
+                .filter(cell -> failed.stream().anyMatch(client -> Readings.failsOn(client, cell)))
+                .limit(1)
+                .forEach(cell ->
+                        notes.add(
+                                replica.note(
+                                                "failure-" + reader.group().name(),
+                                                meaning,
+                                                Look.FRAME,
+                                                failed.size() == 1
+                                                        ? say("failed here")
+                                                        : say("failed %s times", failed.size()),
+                                                say("failed"))
+                                        .withTip(
+                                                say(
+                                                        "%s could not process this record",
+                                                        failed.getFirst().name()))
+                                        .over(cell.offset(), cell.offset() + 1)));
+    }
+
+    private static @Nullable Note copied(
+            ShownReplica replica, Reader reader, Cell cell, Notes notes) {
+        RecordRow row = cell.record();
+        for (ClientView client : reader.clients()) {
+            TopicView topic =
+                    notes.content()
+                            .snapshot()
+                            .topic(new ShownConsumer(client.settings()).deadLetterTopic());
+            if (row != null
+                    && topic != null
+                    && Readings.failsOn(client, cell)
+                    && has(topic, row.value(), notes)) {
+                SignMeaning meaning =
+                        reader.meaning(Sign.DEAD_LETTER, Ink.WARNING_TEXT, replica.subject());
+                return replica.note(
+                                "copied-" + reader.group().name(), meaning, Look.BAR, say("copied"))
+                        .withTip(say("Copied to the topic %s", topic.name()));
+            }
+        }
+        return null;
+    }
+
+    private static boolean has(TopicView topic, String value, Notes notes) {
+        return topic.partitions().stream()
+                .flatMap(partition -> Stream.ofNullable(partition.log(partition.leader())))
+                .flatMap(log ->
+                        LongStream.range(
+                                        Math.max(
+                                                log.logStartOffset(),
+                                                log.logEndOffset() - COPIES_MAX),
+                                        log.logEndOffset())
+                                .mapToObj(offset -> notes.contents().row(log, offset)))
+                .anyMatch(row -> row != null && row.value().equals(value));
+    }
+
+    private static boolean isMissed(ShownReplica replica, Cell cell, Reader reader, Notes notes) {
+        return cell.state() == RecordState.DELETED
+                && notes.content().options().refersTo(Sign.MISSED, replica.id(), cell.offset())
+                && cell.offset() >= reader.knownFrom()
+                && reader.reads().stream().noneMatch(read -> read.offset() == cell.offset());
+    }
+
+    private static void missed(
+            ShownReplica replica, Reader reader, long from, long to, Notes notes) {
+        String group = reader.group().name();
+        SignMeaning meaning = reader.meaning(Sign.MISSED, Ink.DANGER_TEXT, replica.subject());
+        String key = to - from == 1 ? deletedKey(replica, from, notes) : null;
+        Note note =
+                to - from > 1
+                        ? replica.note(
+                                "missed-" + group,
+                                meaning,
+                                Look.BAR,
+                                say("%s never read these %s", group, to - from),
+                                say("%s never read", to - from),
+                                say("missed"))
+                        : replica.note(
+                                "missed-" + group,
+                                meaning,
+                                Look.FRAME,
+                                key == null
+                                        ? say("missed")
+                                        : say(
+                                                "missed at %s: the tombstone of %s, too old",
+                                                from, key),
+                                say("missed"));
+        notes.add(note.withTip(say("Deleted before %s read it", group)).over(from, to));
+    }
+
+    /// The key of a deleted record that was a tombstone; null if that is not certain. Compaction
+    /// deletes the last record of a key only if it is a tombstone.
+    private static @Nullable String deletedKey(ShownReplica replica, long offset, Notes notes) {
+        Snapshot snapshot = notes.content().snapshot();
+        TopicView topic = snapshot.topic(replica.id().topic());
+        if (topic == null || !"compact".equals(topic.configs().get("cleanup.policy"))) {
+            return null;
+        }
+        KeyedRecords keyed = new KeyedRecords(notes.content(), notes.contents());
+        List<RecordFate> since =
+                snapshot.clients().stream()
+                        .flatMap(client -> keyed.of(client.name()).stream())
+                        .filter(each ->
+                                replica.id()
+                                                .equals(
+                                                        new TopicPartition(
+                                                                each.topic(), each.partition()))
+                                        && each.offset() >= offset)
+                        .sorted(Comparator.comparingLong(RecordFate::offset))
+                        .toList();
+        if (since.size() != replica.partition().logEnd() - offset) {
+            return null;
+        }
+        String key = since.getFirst().key();
+        return since.stream().skip(1).anyMatch(each -> Objects.equals(each.key(), key))
+                ? null
+                : key;
+    }
+}

@@ -1,0 +1,90 @@
+package dev.vitrine.ui.stage.rule;
+
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.log.Cell;
+import dev.vitrine.ui.log.LogRow;
+import dev.vitrine.ui.sign.Note;
+import dev.vitrine.ui.sign.Note.Look;
+import dev.vitrine.ui.stage.content.GroupReaders;
+import dev.vitrine.ui.stage.content.Readings;
+import dev.vitrine.ui.stage.content.RecordContents;
+import dev.vitrine.ui.stage.content.Replication;
+import dev.vitrine.ui.stage.content.StageContent;
+import dev.vitrine.ui.theme.Ink;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+
+/// A replica as the stage shows it, for a [SignRule].
+///
+/// @param row null if no records are shown
+/// @param all the cells that are shown, with truncated ones
+record ShownReplica(Replication replication, int node, @Nullable LogRow row, List<Cell> all) {
+    PartitionView partition() {
+        return replication.partition();
+    }
+
+    TopicPartition id() {
+        return partition().id();
+    }
+
+    /// Null if the broker has none yet.
+    @Nullable ReplicaView log() {
+        return partition().log(node);
+    }
+
+    boolean isUp() {
+        return replication.content().isUp(node);
+    }
+
+    boolean isLeader() {
+        return partition().leader() == node;
+    }
+
+    /// Whether notes about the whole partition stand here: at the leader, or else at the preferred
+    /// one.
+    boolean standsForPartition() {
+        return node
+                == (partition().isOffline() ? partition().preferredLeader() : partition().leader());
+    }
+
+    Subject subject() {
+        return replication.replica(node);
+    }
+
+    /// The cells that readers get: those of the leader, without truncated ones.
+    List<Cell> cells() {
+        return isLeader() ? all.stream().filter(cell -> cell.ghost() == null).toList() : List.of();
+    }
+
+    /// @param forms the longest first
+    Note note(Sign sign, Ink ink, Look look, String... forms) {
+        return note(sign.word(), SignMeaning.of(sign, ink, subject()), look, forms);
+    }
+
+    /// @param what begins the id
+    Note note(String what, SignMeaning meaning, Look look, String... forms) {
+        return Note.of(what + "-" + id() + "@" + node, look, meaning, forms);
+    }
+
+    /// What each group that matters in the step has done with the cells.
+    List<Readings> readings(RecordContents contents) {
+        StageContent content = replication.content();
+        List<Cell> cells = cells();
+        return cells.isEmpty()
+                ? List.of()
+                : content.readingGroups().shown(id()).stream()
+                        .filter(group ->
+                                !group.isShared() && !content.isBesideThePoint(group, id()))
+                        .map(group ->
+                                new Readings(
+                                        new GroupReaders(content, contents).of(group, id()), cells))
+                        .toList();
+    }
+}

@@ -1,0 +1,251 @@
+package dev.vitrine.ui.stage.wire;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.run.RecordRow;
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.DrawingInput;
+import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.ui.draw.Route;
+import dev.vitrine.ui.draw.Route.Point;
+import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.log.RecordText;
+import dev.vitrine.ui.stage.broker.ReplicaShape;
+import dev.vitrine.ui.stage.content.BatchSigns;
+import dev.vitrine.ui.stage.content.RecordContents;
+import dev.vitrine.ui.stage.content.RecordFlow.Kind;
+import dev.vitrine.ui.stage.content.RecordFlow.Way;
+import dev.vitrine.ui.stage.content.StageContent;
+import dev.vitrine.ui.stage.part.RecordStrip;
+import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.ui.theme.Palette;
+import dev.vitrine.ui.theme.Tint;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/// Draws the records of a lesson on their way, as cells with their names: along a client's wire, or
+/// from the leader's row to a follower's. An answer travels as a word. Where the logs have no named
+/// cells, both are dots.
+///
+/// @param replicas a shape for each replica
+public record RecordDots(
+        Routes routes, StageContent content, RecordContents contents, List<ReplicaShape> replicas) {
+    private static final double DOT = 6;
+    private static final double HALO = 10;
+
+    /// An answer has no record.
+    private static final double ANSWER = 4;
+
+    /// The widest strip of cells on a wire.
+    private static final double STRIP_MAX = 80;
+
+    /// The newest records of a log that are read together with those on their way.
+    private static final int READ_MAX = 20;
+
+    /// Requests the records on their way to a leader. The stage does not show them in its log yet.
+    ///
+    /// @param now the snapshot without the delays of `RecordFlow`
+    public static void want(RecordContents contents, Snapshot now, List<Way> ways) {
+        for (Way way : ways) {
+            PartitionView partition = now.partition(way.id().topic(), way.id().partition());
+            ReplicaView log = partition == null ? null : partition.log(way.node());
+            if (way.kind() == Kind.SEND && partition != null && log != null) {
+                contents.want(partition, log, true, Math.max(0, way.to() - READ_MAX), way.to());
+            }
+        }
+    }
+
+    /// @param elements those of the cards
+    public void draw(
+            DrawingBuilder drawing,
+            List<Way> ways,
+            DrawingInput input,
+            List<DrawnElement> elements) {
+        for (Way way : ways) {
+            double share = way.share(input.frameMs());
+            Point at = share <= 0 || share >= 1 ? null : at(way, share);
+            if (at == null) {
+                continue;
+            }
+            Box box;
+            if (!routes.hasNamedCells()) {
+                box = dot(drawing, way, at);
+            } else if (way.kind() == Kind.ANSWER) {
+                box = drawing.pill(at.x(), at.y(), say("stored"), Ink.GOOD_TEXT, true);
+            } else if (way.kind() == Kind.COPY && lane(way) == null) {
+                box = copies(drawing, input.palette(), way, share, elements);
+            } else {
+                RecordStrip strip = RecordStrip.of(drawing, names(way), count(way), STRIP_MAX);
+                double left = at.x() - strip.width() / 2;
+                int hue = content.hue(way.id());
+                box = strip.draw(drawing, input.palette(), left, at.y(), hue, true);
+                if (way.kind() == Kind.SEND && isOneBatch(way)) {
+                    double y = box.bottom() + DrawingBuilder.PILL_HEIGHT;
+                    drawing.pill(at.x(), y, say("one request"), Ink.hueText(hue), false);
+                }
+            }
+            describe(drawing, way, box == null ? dot(drawing, way, at) : box);
+        }
+    }
+
+    private static long count(Way way) {
+        return Math.max(1, way.to() - way.from());
+    }
+
+    /// Whether batches are the subject, and these records are exactly one.
+    private boolean isOneBatch(Way way) {
+        ReplicaView log = log(way);
+        RecordRow row = log == null ? null : contents.row(log, way.from());
+        RecordRow.Place place = row == null ? null : row.place();
+        RecordRow.Size size = place == null ? null : place.size();
+        return place != null
+                && size != null
+                && place.batchOffset() == way.from()
+                && size.batchRecords() == count(way)
+                && new BatchSigns(content).areTheSubject();
+    }
+
+    private @Nullable ReplicaView log(Way way) {
+        PartitionView partition =
+                content.snapshot().partition(way.id().topic(), way.id().partition());
+        return partition == null ? null : partition.log(way.node());
+    }
+
+    /// Of the first records, as many as are known.
+    private List<String> names(Way way) {
+        ReplicaView log = log(way);
+        List<String> names = new ArrayList<>();
+        long end = Math.min(way.to(), way.from() + RecordStrip.CELLS_MAX);
+        for (long offset = way.from(); log != null && offset < end; offset++) {
+            RecordRow row = contents.row(log, offset);
+            if (row == null) {
+                break;
+            }
+            names.add(RecordText.onCell(row));
+        }
+        return names;
+    }
+
+    /// Each cell moves from its place in the leader's row to the same place in the follower's.
+    ///
+    /// @return null if the leader's row shows none of them
+    private @Nullable Box copies(
+            DrawingBuilder drawing,
+            Palette palette,
+            Way way,
+            double share,
+            List<DrawnElement> elements) {
+        Box from = box(way, way.source());
+        Box to = box(way, way.node());
+        if (from == null || to == null) {
+            return null;
+        }
+        Subject leader =
+                new Subject.OfReplica(way.id().topic(), way.id().partition(), way.source());
+        Snapshot.Range copied = new Snapshot.Range(way.from(), way.to());
+        List<Box> boxes = new ArrayList<>();
+        // A truncated record comes after the one that has its offset now, and is not copied.
+        Set<Snapshot.Range> taken = new HashSet<>();
+        for (DrawnElement each : elements) {
+            if (each.role() == DrawnElement.Role.RECORD
+                    && leader.equals(each.subject())
+                    && each.value() instanceof SignMeaning meaning
+                    && meaning.offsets() != null
+                    && meaning.offsets().overlaps(copied)
+                    && taken.add(meaning.offsets())) {
+                Box cell = each.bounds();
+                Box box =
+                        new Box(
+                                cell.x() + (to.x() - from.x()) * share,
+                                cell.y() + (to.y() - from.y()) * share,
+                                cell.width(),
+                                cell.height());
+                RecordStrip.cell(drawing, palette, box, each.text(), content.hue(way.id()));
+                boxes.add(box);
+            }
+        }
+        return boxes.isEmpty() ? null : Box.union(boxes);
+    }
+
+    private @Nullable Point at(Way way, double share) {
+        if (way.kind() == Kind.COPY) {
+            Route lane = lane(way);
+            if (lane != null) {
+                return lane.at(share);
+            }
+            Box from = box(way, way.source());
+            Box to = box(way, way.node());
+            return from == null || to == null
+                    ? null
+                    : new Point(
+                            from.right() + (to.right() - from.right()) * share,
+                            from.centreY() + (to.centreY() - from.centreY()) * share);
+        }
+        boolean writes = way.kind() != Kind.READ;
+        Route route = routes.ofRecords(way.client(), way.node(), writes, way.id());
+        return route == null ? null : route.at(way.kind() == Kind.ANSWER ? 1 - share : share);
+    }
+
+    private @Nullable Route lane(Way copy) {
+        return routes.ofCopies(copy.source(), copy.node(), copy.id());
+    }
+
+    /// The part of a replica's row that has cells.
+    private @Nullable Box box(Way way, int node) {
+        String id = "replica-" + way.id() + "@" + node;
+        return replicas.stream()
+                .filter(each -> each.id().equals(id))
+                .map(ReplicaShape::box)
+                .findFirst()
+                .orElse(null);
+    }
+
+    private Box dot(DrawingBuilder drawing, Way way, Point at) {
+        boolean isAnswer = way.kind() == Kind.ANSWER;
+        Ink ink = isAnswer ? Ink.GOOD : Ink.hue(content.hue(way.id()));
+        double radius = isAnswer ? ANSWER : DOT;
+        drawing.add(
+                new Shape.Dot(
+                        at.x(),
+                        at.y(),
+                        radius,
+                        Tint.of(ink),
+                        Tint.mix(ink, 0.28, Ink.STAGE),
+                        HALO));
+        return new Box(at.x() - HALO, at.y() - HALO, 2 * HALO, 2 * HALO);
+    }
+
+    private static void describe(DrawingBuilder drawing, Way way, Box box) {
+        boolean isAnswer = way.kind() == Kind.ANSWER;
+        // The same records can be on their way to several consumers.
+        String reader = way.kind() == Kind.READ ? ">" + way.client() : "";
+        String records = say("%s %s to %s", way.id(), way.from(), way.to() - 1);
+        drawing.add(
+                new DrawnElement(
+                        "way-"
+                                + way.kind()
+                                + "-"
+                                + way.id()
+                                + "-"
+                                + way.to()
+                                + "@"
+                                + way.node()
+                                + reader,
+                        DrawnElement.Role.MESSAGE,
+                        way.kind().name(),
+                        isAnswer ? "" : records,
+                        isAnswer ? say("The answer of broker %s", way.node()) : records,
+                        box));
+    }
+}

@@ -1,0 +1,171 @@
+package dev.vitrine.ui.stage.wire;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.event.Reason;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.projection.snapshot.Denial;
+import dev.vitrine.projection.snapshot.Rights;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.draw.TakenPlaces;
+import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.grid.ZoomLevel;
+import dev.vitrine.ui.stage.broker.BrokerCards;
+import dev.vitrine.ui.stage.content.StageContent;
+import dev.vitrine.ui.stage.geometry.StageGeometry;
+import dev.vitrine.ui.stage.part.ClientPlaces;
+import dev.vitrine.ui.stage.part.WrappedPill;
+import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.ui.theme.Tint;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/// Draws the line of each refused client, with the missing right or the failed login on it. It ends
+/// at a barrier before the broker.
+public record RefusedLines(
+        DrawingBuilder drawing,
+        StageContent content,
+        StageGeometry geometry,
+        BrokerCards brokers,
+        ClientPlaces places,
+        TakenPlaces taken) {
+    /// The room between clients and brokers that the words need.
+    public static final double GAP = 136;
+
+    private static final double AIR = 4;
+    private static final double BAR = 26;
+
+    /// From the words to the broker, for the bend of the line and the barrier.
+    private static final double BEND = 24;
+
+    /// Whether a side needs that room. A lesson with ACLs keeps it, so that no card moves.
+    public static boolean needsRoom(StageContent content, boolean atLeft) {
+        Rights rights = content.snapshot().rights();
+        if (content.options().isLesson()
+                && (content.outlook().hasRights() || !rights.acls().isEmpty())) {
+            return true;
+        }
+        return !rights.denials().isEmpty()
+                && content.clients().stream()
+                        .anyMatch(client ->
+                                rights.denials().containsKey(client.name())
+                                        && atLeft == (client.produces() || !client.consumes()));
+    }
+
+    public void draw() {
+        Map<String, Denial> denials = content.snapshot().rights().denials();
+
+        for (ClientView client : denials.isEmpty() ? List.<ClientView>of() : content.clients()) {
+            Denial denial = denials.get(client.name());
+            if (denial != null) {
+                draw(client.name(), denial);
+            }
+        }
+    }
+
+    private void draw(String client, Denial denial) {
+        boolean atLeft = places.left(client) != null;
+        Box own = atLeft ? places.left(client) : places.reader(client);
+        if (own == null) {
+            return;
+        }
+        double toBrokers = atLeft ? 1 : -1;
+        double from = atLeft ? geometry.clients().right() : geometry.groups().x();
+        double to = atLeft ? geometry.brokers().x() : geometry.brokers().right();
+        WrappedPill pill = words(denial, Math.abs(to - from) - BEND - AIR);
+        double y = Math.round(own.centreY());
+        Box box =
+                pill.at(
+                        atLeft ? from + AIR : from - AIR - pill.width(),
+                        Math.max(0, y - pill.height() / 2));
+        if (!taken.hasNoText(box)) {
+            return;
+        }
+        double barX = to - toBrokers * LineMarks.BAR_WIDTH;
+        double endY = endY(denial, y);
+        Tint red = Tint.of(Ink.DANGER);
+        drawing.add(
+                new Shape.Line(
+                        atLeft ? own.right() : own.x(),
+                        y,
+                        from + toBrokers * AIR,
+                        y,
+                        LineMarks.PEN,
+                        red));
+        drawing.add(
+                atLeft
+                        ? new Shape.Wire(
+                                box.right(), y, barX, endY, LineMarks.PEN, red, Shape.Dash.SOLID)
+                        : new Shape.Wire(
+                                barX, endY, box.x(), y, LineMarks.PEN, red, Shape.Dash.SOLID));
+        LineMarks.bar(drawing, LineMarks.barAt(barX, endY, BAR), Ink.DANGER);
+        pill.draw(drawing, box, Ink.DANGER_TEXT, true);
+        Subject subject = new Subject.OfClient(client);
+        drawing.add(
+                new DrawnElement(
+                                "refused-" + client,
+                                DrawnElement.Role.NOTE,
+                                pill.text(),
+                                "REFUSED",
+                                pill.text(),
+                                box,
+                                subject)
+                        .with(SignMeaning.of(Sign.REFUSED, Ink.DANGER_TEXT, subject)));
+    }
+
+    /// At the row of the topic, clear of the lines that reach it. Otherwise at the nearest point of
+    /// the broker.
+    private double endY(Denial denial, double y) {
+        Box card = brokers.card(denial.node());
+        if (card == null) {
+            return y;
+        }
+        for (PartitionView row : content.rowsOn(denial.node())) {
+            if (denial instanceof Denial.OfRight right && right.isOfTopic(row.id().topic())) {
+                double middle = brokers.wireY(denial.node(), row.id());
+                return geometry.level() == ZoomLevel.RECORDS
+                        ? middle + Math.copySign(BAR / 2 + AIR, y - middle)
+                        : middle;
+            }
+        }
+        return StageGeometry.clamp(y, card.y() + BAR, card.bottom() - BAR);
+    }
+
+    private WrappedPill words(Denial denial, double width) {
+        List<String> whole =
+                switch (denial) {
+                    case Denial.OfLogin login when login.why() instanceof Reason.PasswordWrong ->
+                            Stream.concat(
+                                            Stream.of(say("login failed")),
+                                            WrappedPill.of(drawing, say("wrong password"), width)
+                                                    .lines()
+                                                    .stream())
+                                    .toList();
+                    case Denial.OfLogin _ -> List.of(say("refused"), say("login failed"));
+                    case Denial.OfRight right ->
+                            List.of(
+                                    say("refused"),
+                                    say("missing right:"),
+                                    say("%s on", right.right()),
+                                    say(right.resource()));
+                };
+        List<String> lines =
+                whole.stream()
+                        .map(line ->
+                                drawing.fit(line, width - drawing.pillWidth(""), TextStyle.STRONG))
+                        .toList();
+        return new WrappedPill(
+                say(denial.message()),
+                lines,
+                lines.stream().mapToDouble(drawing::pillWidth).max().orElse(0));
+    }
+}
