@@ -142,7 +142,7 @@ final class PlayPicturesTest {
                     """
                     --size 1280x720               | --size and --theme need --shots or --compare
                     --shots NEW --size large      | --size must be a width and a height such as
-                    --shots NEW --size 100x720    | the width in --size must be from 960 to 4096
+                    --shots NEW --size 100x720    | the width in --size must be from 480 to 4096
                     --shots NEW --size 1280x99999 | the height in --size must be from 600 to 4096
                     --shots NEW --theme blue      | --theme
                     --compare NEW                 | there are no pictures in

@@ -85,6 +85,8 @@ final class LessonInWindowTest {
                     () ->
                             isStudentsTurn(open.window().lesson())
                                     && open.window().lesson().stepProperty().get() == 1);
+            open.click("#explore");
+            Await.until("all panels", () -> open.has("#tab-quorum"));
             assertThat(Fx.on(() -> isOpen(open, "#tab-quorum"))).isFalse();
             Fx.on(() -> {
                 open.window().lessons().goTo(1, 2);

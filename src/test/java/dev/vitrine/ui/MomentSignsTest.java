@@ -68,7 +68,7 @@ final class MomentSignsTest {
                         .toList();
 
         assertThat(boxes(drawing, "twice-billing"))
-                .hasSize(6)
+                .hasSize(1)
                 .noneMatch(mark -> paths.stream().anyMatch(mark::overlaps));
     }
 
@@ -76,7 +76,8 @@ final class MomentSignsTest {
     void valueOfARecordHidesNoTick(@TempDir Path folder) throws IOException {
         String withValue =
                 Files.readString(RUNS.resolve("share-group.moment.json"))
-                        .replace("\"sign\":\"ARCHIVED\"", "\"sign\":\"VALUE\"");
+                        .replace("\"sign\":\"ARCHIVED\"", "\"sign\":\"VALUE\"")
+                        .replace("\"client\":\"cook1\"", "\"client\":\"waiter1\"");
         Path file = Files.writeString(folder.resolve("moment.json"), withValue);
 
         Drawing drawing = draw("share-group", LessonMoment.read(file));

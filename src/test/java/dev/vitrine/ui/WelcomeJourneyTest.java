@@ -55,7 +55,7 @@ final class WelcomeJourneyTest {
             awaitText(open, "#sentence", "Orders lost: 0. The kitchen goes on cooking.");
             assertThat(Fx.on(() -> open.window().layout().stage().drawing().elements()))
                     .extracting(DrawnElement::id)
-                    .contains("took-over-3")
+                    .contains("took-over-orders-0@3")
                     .anyMatch(id -> id.startsWith("cell-orders-0@3-"));
             assertThat(Fx.on(() -> text(open, "#own-brokers")))
                     .contains("Vitrine's own", "Apache Kafka 4.4", "not affiliated");
@@ -129,7 +129,7 @@ final class WelcomeJourneyTest {
     @Tag(Sweep.ONLY_WHOLE)
     void welcomeThatDoesNotStartSaysWhyAndCanBeTriedAgain() throws IOException {
         String good = Files.readString(LESSONS.welcome().orElseThrow());
-        String rate = "\"recordsPerSecond\": 1,";
+        String rate = "\"recordsPerSecond\": 0.4,";
         Path file = home.resolve("welcome.json");
         Files.writeString(
                 file,

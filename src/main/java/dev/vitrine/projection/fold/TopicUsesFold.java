@@ -92,13 +92,13 @@ public final class TopicUsesFold implements Copyable {
     }
 
     private static List<String> with(List<String> topics, List<TopicPartition> about) {
-        if (topics.size() >= TopicUse.TOPICS_MAX
+        if (topics.size() >= SnapshotLimits.CLIENT_TOPICS_MAX
                 || about.stream().allMatch(id -> topics.contains(id.topic()))) {
             return topics;
         }
         return Stream.concat(topics.stream(), about.stream().map(TopicPartition::topic))
                 .distinct()
-                .limit(TopicUse.TOPICS_MAX)
+                .limit(SnapshotLimits.CLIENT_TOPICS_MAX)
                 .sorted()
                 .toList();
     }

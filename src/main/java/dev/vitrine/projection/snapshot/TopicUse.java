@@ -12,7 +12,7 @@ import java.util.List;
 /// @param clientId as it sends it; several clients may have the same
 /// @param inApp whether the app started it
 /// @param group the one that it joined or committed offsets for; empty for none
-/// @param writes by name, at most [#TOPICS_MAX]
+/// @param writes by name, at most [SnapshotLimits#CLIENT_TOPICS_MAX]
 /// @param reads by name, as many
 public record TopicUse(
         String id,
@@ -22,8 +22,6 @@ public record TopicUse(
         String group,
         List<String> writes,
         List<String> reads) {
-    /// The topics that are kept for a client, in each direction. More are left out.
-    public static final int TOPICS_MAX = SnapshotLimits.CLIENT_TOPICS_MAX;
 
     public boolean isForgotten() {
         return !id.equals(client);

@@ -325,7 +325,7 @@ final class PartitionRow {
         Words words =
                 new Words(
                         "committed-" + partition.id() + "-" + reader.group.name(),
-                        readers.size() > 1 ? name + ": " + text : text,
+                        readers.size() > 1 || sheet.words() != null ? name + ": " + text : text,
                         ClientColours.ink(reader.group),
                         new Subject.OfGroup(reader.group.name()));
         Box box =
@@ -337,10 +337,10 @@ final class PartitionRow {
                         names);
         List<Subject> about =
                 Stream.concat(reader.program.about().stream(), Stream.of(replica())).toList();
-        for (Sign sign :
-                box == null || sheet.words() == null
-                        ? List.<Sign>of()
-                        : List.of(Sign.COMMITTED, Sign.LAG)) {
+        if (box == null || sheet.words() == null) {
+            return;
+        }
+        for (Sign sign : List.of(Sign.COMMITTED, Sign.LAG)) {
             sheet.drawing()
                     .sign(
                             sign.word() + "-of-" + words.id,

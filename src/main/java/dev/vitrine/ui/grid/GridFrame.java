@@ -43,6 +43,7 @@ public final class GridFrame {
 
     private static final double LABEL_SHARE_MAX = 0.16;
     private static final double GROUP_MIN = 116;
+
     private static final double GROUP_GAP = 12;
     private static final int GROUP_COLUMNS_MAX = 4;
 
@@ -54,15 +55,16 @@ public final class GridFrame {
 
     private static final double BROKER_MIN = 26;
 
-    /// What a level needs, and the width that it gives a group.
-    private record Needs(double rowMin, double rowMax, double broker, double group) {
+    /// What a level needs, and the least and the usual width that it gives a group.
+    private record Needs(
+            double rowMin, double rowMax, double broker, double groupMin, double group) {
 
         static Needs of(ZoomLevel level) {
             return switch (level) {
-                case RECORDS -> new Needs(GridRow.TALL_MIN, 150, 128, 212);
-                case LANES -> new Needs(GridRow.TALL_MIN, 110, 88, 196);
-                case ROWS -> new Needs(20, 44, 44, 176);
-                case MATRIX -> new Needs(16, 24, 0, 150);
+                case RECORDS -> new Needs(GridRow.TALL_MIN, 150, 128, 172, 212);
+                case LANES -> new Needs(GridRow.TALL_MIN, 110, 72, 136, 196);
+                case ROWS -> new Needs(20, 44, 44, GROUP_MIN, 176);
+                case MATRIX -> new Needs(16, 24, 0, GROUP_MIN, 150);
             };
         }
     }
@@ -103,7 +105,7 @@ public final class GridFrame {
         List<String> racks = scene.brokers().stream().map(this::rack).toList();
         this.brokers =
                 scene.brokers().stream()
-                        .sorted(Comparator.comparing(node -> racks.indexOf(rack(node))))
+                        .sorted(Comparator.comparingInt(node -> racks.indexOf(rack(node))))
                         .toList();
         this.labelWidth = labelWidth(measure);
         double spare = area.width() - labelWidth - brokers.size() * (BROKER_GOOD + GAP);
@@ -170,18 +172,18 @@ public final class GridFrame {
     }
 
     private int groupColumns() {
-        return Math.max(spans.columns(), scene.awaitsReaders() ? 1 : 0);
+        return Math.max(spans.columns(), Math.min(columnsMax, scene.readersAhead()));
     }
 
-    /// A group gives up width before a broker's column gets too narrow for the level. A tall row
-    /// needs all of it.
+    /// A group gives up width before a broker's column gets too narrow for the level.
     private double groupWidth() {
         Needs needs = Needs.of(level);
-        double forBrokers = brokers.size() * (Math.max(needs.broker, BROKER_WITH_WORDS) + GAP);
+        double forBrokers =
+                brokers.size()
+                        * ((isTall() ? needs.broker : BROKER_WITH_WORDS)
+                                + (isTall() ? 3 : 1) * GAP);
         double left = (area.width() - labelWidth - forBrokers) / Math.max(1, groupColumns());
-        return isTall()
-                ? needs.group
-                : Math.floor(Math.clamp(left - GROUP_GAP, GROUP_MIN, needs.group));
+        return Math.floor(Math.clamp(left - GROUP_GAP, needs.groupMin, needs.group));
     }
 
     private double groupsWidth() {

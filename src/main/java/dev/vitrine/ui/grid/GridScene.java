@@ -12,7 +12,9 @@ import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.RecordHighlight;
 import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.draw.TakenPlaces;
 import dev.vitrine.ui.log.Cell;
+import dev.vitrine.ui.log.LogDrawing;
 import dev.vitrine.ui.log.LogRow;
 import dev.vitrine.ui.log.OffsetWindow;
 import dev.vitrine.ui.log.Signs;
@@ -33,8 +35,17 @@ public interface GridScene {
     /// The groups, and the consumers without one.
     List<Readers> readers();
 
-    /// Whether a column stays free for readers while there are none.
-    boolean awaitsReaders();
+    /// How many columns stay free for groups that are not there yet.
+    int readersAhead();
+
+    /// The width that the longest key of the chapter takes on a cell; 0 if that is unknown.
+    double keyWidth();
+
+    /// How many records the fullest partition of a topic will have; 0 if that is unknown.
+    long expectedRecords(String topic);
+
+    /// Marks the places of a leader's log that a question offers as answers.
+    void offerAnswers(LogDrawing log, TakenPlaces taken);
 
     /// Whether the user can click rows and records.
     boolean isExplored();

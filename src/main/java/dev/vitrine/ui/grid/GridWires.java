@@ -198,6 +198,15 @@ public final class GridWires {
         return List.of(new Point(x, cells.centreY()), new Point(x, y), new Point(toX, y));
     }
 
+    /// The part of a tall row's lane that lies before the brokers; null for another row.
+    public @Nullable Box entrance(TopicPartition id, double height) {
+        GridRow row = frame.row(id);
+        double x = frame.busX();
+        return row == null || !row.isTall()
+                ? null
+                : new Box(x, row.laneIn() - height / 2, frame.allBrokers().x() - x, height);
+    }
+
     /// From a producer to a broker; null if the row is not in view. The records of a consumer that
     /// writes come from the right.
     public @Nullable Route written(String client, int broker, TopicPartition id) {

@@ -33,7 +33,7 @@ final class GroupColumns {
     private static final double RADIUS = 8;
     private static final double LINE = DrawingBuilder.PILL_HEIGHT;
     private static final double WASH = 0.05;
-    private static final double SPARE_WIDTH_MIN = 84;
+    private static final double SPARE_WIDTH_MIN = 64;
 
     /// The share of a line that a name may take beside a note.
     private static final double NAME_SHARE = 0.58;
@@ -87,7 +87,7 @@ final class GroupColumns {
         if (!run.isEmpty()) {
             run(place, run);
         }
-        spare(group.spare(), inner(place.foot()), on);
+        spare(group, inner(place.foot()), on);
     }
 
     private static @Nullable Reading reading(Readers group, GridRow row) {
@@ -150,7 +150,7 @@ final class GroupColumns {
             drawing.add(
                     new Shape.Plate(card, RADIUS, on, Tint.of(Ink.WARNING), 1, Shape.Dash.DASHED));
         } else {
-            boolean isFirst = card(owner, card);
+            boolean isFirst = card(owner, group.ink(), card);
             TextStyle style = first.isTall() ? TextStyle.TITLE : TextStyle.SMALL_STRONG;
             double room =
                     first.isTall()
@@ -200,8 +200,8 @@ final class GroupColumns {
     }
 
     /// @return whether it is the member's first card
-    private boolean card(Member member, Box box) {
-        Ink edge = member.isSelected() ? Ink.ACCENT : member.isHere() ? Ink.CARD_BORDER : Ink.FAINT;
+    private boolean card(Member member, Ink group, Box box) {
+        Ink edge = member.isSelected() ? Ink.ACCENT : member.isHere() ? group : Ink.FAINT;
         Shape.Dash dash = member.isHere() ? Shape.Dash.SOLID : Shape.Dash.DASHED;
         drawing.add(
                 new Shape.Plate(
@@ -212,12 +212,25 @@ final class GroupColumns {
     }
 
     /// Side by side. The last place counts those that have no room.
-    private void spare(List<Member> members, Box foot, Tint on) {
+    private void spare(Readers group, Box foot, Tint on) {
+        List<Member> members = group.spare();
         if (members.isEmpty()) {
             return;
         }
         boolean hasTwoLines = foot.height() >= 2 * LINE;
-        int places = hasTwoLines ? Math.max(1, (int) (foot.width() / SPARE_WIDTH_MIN)) : 1;
+        double widest =
+                members.stream()
+                        .mapToDouble(each -> drawing.width(each.name(), TextStyle.STRONG))
+                        .max()
+                        .orElse(0);
+        int places =
+                hasTwoLines
+                        ? Math.max(
+                                1,
+                                (int)
+                                        (foot.width()
+                                                / Math.max(SPARE_WIDTH_MIN, widest + 2 * PADDING)))
+                        : 1;
         int shown = Math.min(places, members.size());
         List<Member> rest = members.subList(shown, members.size());
         String more = "+" + grouped(rest.size());
@@ -226,7 +239,7 @@ final class GroupColumns {
         for (int i = 0; i < shown; i++) {
             Member member = members.get(i);
             Box box = new Box(foot.x() + i * pitch, foot.y() + 1, pitch - 2, foot.height() - 4);
-            card(member, box);
+            card(member, group.ink(), box);
             Box first = new Box(box.x() + PADDING / 2, box.y() + 1, box.width() - PADDING, LINE);
             Box second = new Box(first.x(), first.bottom(), first.width(), LINE);
             double room =

@@ -80,8 +80,9 @@ final class LagBars {
     private void tall(Readers group, Reading reading, GridRow row, Box cells, Tint hue, Tint on) {
         Box line =
                 new Box(cells.x(), Math.floor(cells.centreY() - HEIGHT / 2), cells.width(), HEIGHT);
-        double pole =
-                line.x() + Math.floor(Math.min(committedWidth, line.width() * COMMITTED_SHARE_MAX));
+        double forNumber = row.hasSecondLine() ? 0 : numberWidth();
+        double most = Math.min(line.width() * COMMITTED_SHARE_MAX, line.width() - forNumber - AIR);
+        double pole = line.x() + Math.floor(Math.min(committedWidth, most));
         Note committed = reading.committed();
         if (committed != null && reading.lag() < 0) {
             grid.placer().add(committed, List.of(Place.leftIn(line, on)));
@@ -106,7 +107,6 @@ final class LagBars {
             return;
         }
         Box rest = new Box(pole + AIR, line.y(), line.right() - pole - AIR, HEIGHT);
-        double forNumber = row.hasSecondLine() ? 0 : numberWidth();
         double side = SQUARE_PITCH - 2;
         bar(
                 reading.lag(),

@@ -144,6 +144,15 @@ final class ReplicaCells {
         if (drawn != null && partition.leader() == node.id() && row.hasSecondLine()) {
             offsets(drawn, row.secondLine(cells));
         }
+        if (drawn != null && partition.leader() == node.id()) {
+            scene.offerAnswers(drawn, placer.taken());
+        }
+        if (!shown.isEmpty()
+                && log != null
+                && window.detail() == Detail.NAMED
+                && window.from() > log.logStartOffset()) {
+            olderRecords(cells);
+        }
         if (shown.isEmpty()) {
             noRecords(node, log == null ? 0 : partition.logEnd() - log.logEndOffset(), cells);
         }
@@ -186,6 +195,19 @@ final class ReplicaCells {
         drawn.draw(scene.wantedRecords());
         new LogElements(drawn).addCells(scene.isExplored());
         return drawn;
+    }
+
+    /// An arrowhead before the first cell says that the log begins earlier.
+    private void olderRecords(Box cells) {
+        double x = cells.x() - 2;
+        double y = cells.centreY();
+        drawing.add(
+                new Shape.Path(
+                        List.of(x, x - 4, x),
+                        List.of(y - 5, y, y + 5),
+                        2,
+                        Tint.of(Ink.MUTED),
+                        Shape.Dash.SOLID));
     }
 
     /// Without it, logs of different lengths would look alike.

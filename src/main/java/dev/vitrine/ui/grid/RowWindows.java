@@ -14,6 +14,9 @@ record RowWindows(GridScene scene, ZoomLevel level) {
     /// Short names fit into a cell of this pitch.
     private static final double NAMED_PITCH = 44;
 
+    private static final double WIDE_PITCH = 88;
+    private static final double KEY_AIR = 12;
+
     private static final int NAMED_MIN = 3;
     private static final double SQUARE_PITCH = 16;
 
@@ -21,7 +24,10 @@ record RowWindows(GridScene scene, ZoomLevel level) {
     OffsetWindow of(PartitionView partition, Box cells) {
         Range named = scene.namedOffsets(partition.id());
         double width = cells.width() + Detail.NAMED.gap();
-        int columns = Math.max(NAMED_MIN, (int) (width / NAMED_PITCH));
+        // Long keys take the places that no record will need.
+        long places = Math.max(NAMED_MIN, scene.expectedRecords(partition.id().topic()));
+        double wanted = Math.min(Math.min(scene.keyWidth() + KEY_AIR, WIDE_PITCH), width / places);
+        int columns = Math.max(NAMED_MIN, (int) (width / Math.max(NAMED_PITCH, wanted)));
         if (named != null && named.size() > columns) {
             columns = (int) Math.min(named.size(), (long) (width / SQUARE_PITCH));
         }

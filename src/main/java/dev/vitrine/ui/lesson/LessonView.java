@@ -264,10 +264,12 @@ public final class LessonView extends BorderPane {
 
     private double stripShare() {
         Lesson lesson = model.lessonProperty().get();
+        if (lesson != null && lesson.diagnosis() != null) {
+            return CHALLENGE_SHARE;
+        }
         int chapter = model.chapterProperty().get();
         boolean hasOutput =
                 lesson != null
-                        && lesson.diagnosis() == null
                         && chapter >= 1
                         && chapter <= lesson.chapters().size()
                         && lesson.chapters().get(chapter - 1).steps().stream()

@@ -7,11 +7,14 @@ import dev.vitrine.ui.draw.TextStyle;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// The texts on the cells of one row. The records of a lesson have short names. Those from outside
 /// often have the same key or begin alike, so their cells show the words in which they differ:
@@ -25,6 +28,8 @@ record CellNames(
 
     /// Left free in a cell, for both sides together.
     private static final double AIR = 3;
+
+    private static final Pattern NUMBERED = Pattern.compile(".{1,80}[-_.]0*(\\d{2,12})");
 
     /// A cell with room for this goes on after the first word that differs.
     private static final String WIDE = "0".repeat(12);
@@ -44,6 +49,7 @@ record CellNames(
         }
         DistinctTexts small = shortener(width - AIR, TextStyle.SMALL, measure);
         Map<RecordRow, String> own = alike(cells, width, small, measure);
+        own.putAll(numbered(cells, small));
         Map<RecordRow, String> lines = new LinkedHashMap<>(own);
         lines.putAll(names(records, Name::ofLine, small));
         if (!isTall) {
@@ -77,6 +83,33 @@ record CellNames(
                 Map<String, String> shortened = shortener.of(texts);
                 records.forEach(each ->
                         names.put(each, shortened.getOrDefault(RecordText.onCell(each), "")));
+            }
+        }
+        return names;
+    }
+
+    /// The records of a lesson whose name is too long and ends in a number, such as `acct-1013`.
+    /// The number tells more than the beginning, also where a row has only one such name.
+    private static Map<RecordRow, String> numbered(List<Cell> cells, DistinctTexts shortener) {
+        Map<RecordRow, String> names = new LinkedHashMap<>();
+        Map<String, String> wholes = new HashMap<>();
+        for (Cell cell : cells) {
+            RecordRow record = cell.record();
+            Matcher number = NUMBERED.matcher(cell.text());
+            if (record == null
+                    || record.id() == null
+                    || shortener.fits(cell.text())
+                    || !number.matches()) {
+                continue;
+            }
+            for (String name : List.of("…" + number.group(1), number.group(1))) {
+                if (shortener.fits(name)) {
+                    if (!wholes.computeIfAbsent(name, _ -> cell.text()).equals(cell.text())) {
+                        return Map.of();
+                    }
+                    names.put(record, name);
+                    break;
+                }
             }
         }
         return names;

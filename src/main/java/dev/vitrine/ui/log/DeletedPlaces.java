@@ -18,8 +18,10 @@ import java.util.List;
 public record DeletedPlaces(LogRow row, LogTrack track) {
     private static final double EDGE = 1.5;
 
-    /// From this height on the word is larger.
+    /// From these heights on the box has room for the reason, and for a larger word above it.
     private static final double LARGE_FROM = 34;
+
+    private static final double HEADING_FROM = 42;
 
     /// @param reason for a second line where it fits; empty for none
     public void draw(String reason) {
@@ -33,7 +35,10 @@ public record DeletedPlaces(LogRow row, LogTrack track) {
             Tint edge = Tint.of(Ink.FAINT);
             drawing.add(new Shape.Plate(box, NamedCells.RADIUS, on, edge, EDGE, Shape.Dash.DASHED));
             boolean isLarge = box.height() >= LARGE_FROM && span.size() > 1;
-            TextStyle style = isLarge ? TextStyle.HEADING : TextStyle.BODY;
+            TextStyle style =
+                    !isLarge
+                            ? TextStyle.BODY
+                            : box.height() >= HEADING_FROM ? TextStyle.HEADING : TextStyle.STRONG;
             if (spans.fitting(List.of(word), style, box.width() - 2 * EDGE).isEmpty()) {
                 drawing.add(new Shape.Icon(Shape.Glyph.DASH, box, edge));
             } else {
@@ -45,7 +50,7 @@ public record DeletedPlaces(LogRow row, LogTrack track) {
                 double y = box.centreY() - (why.isEmpty() ? 0 : TextStyle.NAME.height() / 2);
                 drawing.labelCentred(box.centreX(), y, word, style, Tint.of(ink), on);
                 if (!why.isEmpty()) {
-                    double below = y + style.height() - 1;
+                    double below = y + (style.height() + TextStyle.NAME.height()) / 2;
                     drawing.labelCentred(
                             box.centreX(), below, why, TextStyle.NAME, Tint.of(ink), on);
                 }

@@ -61,7 +61,8 @@ public record SegmentBoxes(
         return isCompacted
                 ? List.of(
                         say("active: the cleaner does not look here"),
-                        say("active segment: never compacted"))
+                        say("active segment: never compacted"),
+                        say("active: not cleaned"))
                 : List.of();
     }
 

@@ -112,6 +112,7 @@ public final class Drawer extends BorderPane {
             place.managedProperty()
                     .bind(Bindings.isNotEmpty(place.getChildren()).and(tools.managedProperty()));
         }
+        PanelParts.shrinkWhenNarrow(tabRow, this);
         head.setSteps(
                 List.of(below -> (below ? belowTabs : besideTabs).getChildren().setAll(tools)));
         head.widthProperty()
@@ -156,7 +157,7 @@ public final class Drawer extends BorderPane {
         tab.accessibleTextProperty()
                 .bind(Bindings.concat(tab.textProperty(), ". ", tip.textProperty()));
         tab.setToggleGroup(group);
-        tab.setMinWidth(Region.USE_PREF_SIZE);
+        tab.setMinWidth(0);
         tab.setOnAction(event -> {
             open(id);
             onTab.run();

@@ -15,6 +15,8 @@ import java.util.Locale;
 
 /// Controls that several panels use. The setters are for FXML: `PanelParts.icon="CLOSE"`.
 public final class PanelParts {
+    private static final double CUT_BELOW = 760;
+
     private PanelParts() {}
 
     /// Inter has no small capitals, so headings use capital letters with extra space.
@@ -109,5 +111,16 @@ public final class PanelParts {
         Region gap = new Region();
         HBox.setHgrow(gap, Priority.ALWAYS);
         return gap;
+    }
+
+    /// A part keeps its whole width, unless its bar is so narrow that the words must be cut.
+    static void shrinkWhenNarrow(Region part, Region bar) {
+        part.minWidthProperty()
+                .bind(
+                        bar.widthProperty()
+                                .map(width ->
+                                        width.doubleValue() > 0 && width.doubleValue() < CUT_BELOW
+                                                ? Region.USE_COMPUTED_SIZE
+                                                : Region.USE_PREF_SIZE));
     }
 }

@@ -107,6 +107,7 @@ public final class TimeBar extends HBox {
             List<RunSlider.Trouble> troubles,
             long dateMs) {}
 
+    @FXML private Region controls;
     @FXML private HBox ofNow;
     @FXML private Button pause;
     @FXML private Button step;
@@ -170,6 +171,7 @@ public final class TimeBar extends HBox {
             each.visibleProperty()
                     .bind(place.widthProperty().greaterThanOrEqualTo(place.maxWidthProperty()));
         }
+        PanelParts.shrinkWhenNarrow(controls, this);
         goals();
         pace();
         slider();

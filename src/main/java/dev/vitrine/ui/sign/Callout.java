@@ -8,6 +8,7 @@ import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 
 import java.util.List;
+import java.util.Optional;
 
 /// A pill that must be shown whatever is drawn already: a word that a lesson pins to a thing, or
 /// the mark of an answer. It stands above or below its thing where it covers the least, with a line
@@ -36,8 +37,22 @@ public record Callout(DrawingBuilder drawing, TakenPlaces taken, Box area) {
     /// @param hasCells whether the pill must stay outside of the thing
     /// @return the box of the pill
     public Box draw(Box thing, boolean hasCells, String text, Ink ink) {
-        Box place =
-                place(thing, drawing.pillWidth(text), thing.width() >= INSIDE_FROM && !hasCells);
+        return draw(
+                thing,
+                place(thing, drawing.pillWidth(text), thing.width() >= INSIDE_FROM && !hasCells),
+                text,
+                ink);
+    }
+
+    /// Draws the pill only if it covers no text.
+    public Optional<Box> drawIfFree(Box thing, String text, Ink ink) {
+        return Optional.of(place(thing, drawing.pillWidth(text), false))
+                .filter(place ->
+                        area.contains(place) && taken.hasNoText(place.inset(-TakenPlaces.APART)))
+                .map(place -> draw(thing, place, text, ink));
+    }
+
+    private Box draw(Box thing, Box place, String text, Ink ink) {
         double x =
                 Math.clamp(
                         place.centreX(),

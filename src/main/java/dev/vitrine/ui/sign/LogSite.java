@@ -88,6 +88,14 @@ public record LogSite(LogDrawing log, List<Box> names, List<Box> lines, Map<Stri
             Tint ink = Tint.of(note.meaning().ink());
             track.drawing()
                     .add(new Shape.Plate(cells.inset(-1), 6, null, ink, FRAME, Shape.Dash.SOLID));
+            // A line of the ground keeps the frame apart from dark cells.
+            track.drawing()
+                    .add(
+                            new Shape.Plate(
+                                    cells.inset(1), 4, null, track.on(), 1.5, Shape.Dash.SOLID));
+            if (note.forms().getFirst().isEmpty()) {
+                return;
+            }
             // Words after the high watermark would seem to mean the records that come there.
             if (offsets.to() >= log.row().end()
                     && note.meaning().sign() != Sign.COMMITTED_RECORDS) {

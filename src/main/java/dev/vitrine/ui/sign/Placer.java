@@ -27,9 +27,13 @@ public final class Placer {
 
     private record Request(boolean isNamed, Runnable draw) {}
 
+    /// @param thing what the note is about; null if that has no place
+    private record Left(Note note, @Nullable Box thing) {}
+
     private final DrawingBuilder drawing;
     private final TakenPlaces taken;
     private final List<Request> requests = new ArrayList<>();
+    private final List<Left> left = new ArrayList<>();
 
     /// @param drawing gets the notes
     public Placer(DrawingBuilder drawing, TakenPlaces taken) {
@@ -57,12 +61,33 @@ public final class Placer {
         add(note.isNamed(), () -> draw(note, places, cells));
     }
 
-    /// Draws the signs that were added. A note that a text refers to and that has no room is
-    /// [Dropped].
-    public void draw() {
+    /// Draws the signs that were added. A note that a text refers to and that has no room in its
+    /// lines becomes a [Callout] nearby, or else is [Dropped].
+    ///
+    /// @param area the whole stage
+    public void draw(Box area) {
         requests.sort(Comparator.comparing(request -> !request.isNamed));
         requests.forEach(request -> request.draw.run());
         requests.clear();
+        left.forEach(each -> callOut(each, area));
+        left.clear();
+    }
+
+    private void callOut(Left each, Box area) {
+        Note note = each.note;
+        for (String text : note.forms()) {
+            Optional<Box> box =
+                    Optional.ofNullable(each.thing)
+                            .filter(_ -> !text.isEmpty())
+                            .flatMap(thing ->
+                                    new Callout(drawing, taken, area)
+                                            .drawIfFree(thing, text, note.meaning().ink()));
+            if (box.isPresent()) {
+                drawing.add(note.element(text, box.get()));
+                return;
+            }
+        }
+        drawing.add(new Dropped(note.meaning(), Dropped.Cause.NO_ROOM).element(note.id()));
     }
 
     private void draw(Note note, List<Place> places, @Nullable Box cells) {
@@ -107,7 +132,10 @@ public final class Placer {
             // The look of the records says it.
             drawing.add(note.element(note.forms().getLast(), cells));
         } else if (note.isNamed()) {
-            drawing.add(new Dropped(note.meaning(), Dropped.Cause.NO_ROOM).element(note.id()));
+            left.add(
+                    new Left(
+                            note,
+                            cells != null || places.isEmpty() ? cells : places.getFirst().line()));
         }
     }
 
@@ -162,6 +190,20 @@ public final class Placer {
         taken.reserve(box);
         if (look == Look.BRACKET && cells != null) {
             double half = drawing.width(text, look.style()) / 2 + HOOK;
+            if (box.width() / 2 - half < 2 * HOOK && box.y() > cells.y()) {
+                // Without room beside the words, the bracket lies above them.
+                double left = cells.x() + 2;
+                double right = cells.right() - 2;
+                double top = box.y() + 1;
+                drawing.add(
+                        new Shape.Path(
+                                List.of(left, left, right, right),
+                                List.of(top - HOOK, top, top, top - HOOK),
+                                1.5,
+                                ink,
+                                Shape.Dash.SOLID));
+                return;
+            }
             double y = Math.rint(box.centreY());
             double tip = y + (box.y() > cells.y() ? -HOOK : HOOK);
             for (int side : new int[] {-1, 1}) {

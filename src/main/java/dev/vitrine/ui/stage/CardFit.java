@@ -62,7 +62,6 @@ record CardFit(
                 && (outlook.picture() == Lesson.Picture.GRID
                         || (outlook.picture() == Lesson.Picture.AUTO
                                 && partitions > 1
-                                && !outlook.asksForOffset()
                                 && content.references().allMatch(GridStage::shows)));
     }
 

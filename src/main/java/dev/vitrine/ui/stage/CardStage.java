@@ -35,6 +35,7 @@ import dev.vitrine.ui.stage.wire.Routes;
 import dev.vitrine.ui.theme.Ink;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /// The brokers as cards, one below the other, so that equal offsets stand above each other.
 record CardStage(StageContent content, StageGeometry geometry, BrokerCards brokers, Routes routes)
@@ -71,7 +72,8 @@ record CardStage(StageContent content, StageGeometry geometry, BrokerCards broke
                 new ClientColumns(
                         above, content, highlight, input.pointedOut(), received, contents);
         ClientPlaces places = clients.draw(geometry.clients(), geometry.groups());
-        clients.addNotes(placer, new SignRules(content, contents)::ofClient);
+        SignRules rules = new SignRules(content, contents);
+        clients.addNotes(placer, rules::ofClient);
         Routes routes;
         if (content.isNarrow()) {
             NarrowWires wires = new NarrowWires(content, geometry, brokers, places);
@@ -82,6 +84,17 @@ record CardStage(StageContent content, StageGeometry geometry, BrokerCards broke
             lines.draw();
             new RefusedLines(above, content, geometry, brokers, places, placer.taken()).draw();
             LineSigns.draw(layers.top(), input.palette(), content, lines, placer.taken());
+            if (content.hasLanes() && content.isFocused()) {
+                List<DrawnElement> drawn =
+                        Stream.of(above, layers.top())
+                                .flatMap(layer ->
+                                        layer
+                                                .drawing(input.width(), geometry.height())
+                                                .elements()
+                                                .stream())
+                                .toList();
+                clients.addMoreNotes(placer, client -> rules.besideLanes(client, drawn));
+            }
             routes = lines;
         }
         if (content.options().isLesson()) {

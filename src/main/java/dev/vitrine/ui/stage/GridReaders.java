@@ -7,6 +7,7 @@ import dev.vitrine.event.TopicPartition;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
+import dev.vitrine.projection.snapshot.OffsetResets.Rewind;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.projection.snapshot.Snapshot.Lag;
@@ -15,8 +16,10 @@ import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.draw.TextMeasure;
 import dev.vitrine.ui.grid.Readers;
 import dev.vitrine.ui.grid.Readers.Member;
 import dev.vitrine.ui.grid.Readers.Reading;
@@ -25,6 +28,7 @@ import dev.vitrine.ui.sign.Note;
 import dev.vitrine.ui.sign.Note.Look;
 import dev.vitrine.ui.stage.client.ClientCard;
 import dev.vitrine.ui.stage.client.ClientState;
+import dev.vitrine.ui.stage.client.ClientSummary;
 import dev.vitrine.ui.stage.client.ConsumerSummary;
 import dev.vitrine.ui.stage.client.GroupHead;
 import dev.vitrine.ui.stage.client.QuotaNotes;
@@ -35,6 +39,7 @@ import dev.vitrine.ui.stage.content.Highlight;
 import dev.vitrine.ui.stage.content.Membership;
 import dev.vitrine.ui.stage.content.Pipeline;
 import dev.vitrine.ui.stage.content.Readings;
+import dev.vitrine.ui.stage.content.ReceivedRecords;
 import dev.vitrine.ui.stage.content.RecordContents;
 import dev.vitrine.ui.stage.content.StageClient;
 import dev.vitrine.ui.stage.content.StageContent;
@@ -62,7 +67,11 @@ import java.util.stream.Stream;
 
 /// Says for each column of readers in the grid who reads which partition, and how far.
 record GridReaders(
-        StageContent content, RecordContents contents, Highlight highlight, SignRules rules) {
+        StageContent content,
+        RecordContents contents,
+        Highlight highlight,
+        SignRules rules,
+        TextMeasure measure) {
 
     /// The elements get their places in the grid.
     private static final Box NOWHERE = new Box(0, 0, 0, 0);
@@ -218,6 +227,27 @@ record GridReaders(
             String text = say("generation %s", grouped(group.generation()));
             all.add(note("generation-" + group.name(), Look.PILL, generation, text));
         }
+        SignMeaning protocol = SignMeaning.of(Sign.PROTOCOL, ink, subject);
+        if (options().refersTo(protocol)) {
+            all.add(
+                    note(
+                            "protocol-" + group.name(),
+                            Look.PILL,
+                            protocol,
+                            say(group.protocol().message())));
+        }
+        SignMeaning refusal = new SignMeaning(Sign.RESET_REFUSED, about, null, Ink.DANGER_TEXT);
+        if (group.past().resets().refused() > 0
+                && !group.members().isEmpty()
+                && options().refersTo(refusal)) {
+            all.add(
+                    note(
+                            "reset-refused-" + group.name(),
+                            Look.FILLED_PILL,
+                            refusal,
+                            say("reset refused: the group still runs"),
+                            say("reset refused")));
+        }
         return all;
     }
 
@@ -294,10 +324,28 @@ record GridReaders(
                                     Look.STRONG,
                                     SignMeaning.of(Sign.FAILURE, Ink.DANGER_TEXT, about.getFirst()),
                                     say("could not process a record"),
-                                    say("bad record")))
+                                    say("bad record"),
+                                    say("failed")))
                     .filter(Note::isNamed)
-                    .forEach(own::add);
+                    .forEach(failure -> {
+                        own.removeIf(
+                                other -> other.meaning().sign() == Sign.STATE && !other.isNamed());
+                        own.add(failure);
+                    });
         }
+        new ClientSummary(
+                        new DrawingBuilder(measure),
+                        content,
+                        ReceivedRecords.NONE,
+                        contents,
+                        List.of())
+                .namedNotes(client).stream()
+                        .filter(note ->
+                                own.stream()
+                                        .noneMatch(other ->
+                                                other.meaning().sign() == note.meaning().sign()))
+                        .toList()
+                        .forEach(own::add);
         Ink ink = ClientColours.ink(client);
         for (Pipeline pipeline : content.pipelines()) {
             if (pipeline.reader().name().equals(client.name())) {
@@ -482,7 +530,7 @@ record GridReaders(
     /// What the texts ask about how far a group has come.
     private List<Note> progress(
             GroupView group, TopicPartition id, List<Subject> about, String at) {
-        if (!content.names(Sign.CONTINUED, Sign.POSITION, Sign.READ)) {
+        if (!content.names(Sign.CONTINUED, Sign.POSITION, Sign.READ, Sign.RESET)) {
             return List.of();
         }
         Readings readings =
@@ -491,6 +539,18 @@ record GridReaders(
         List<Note> all =
                 new ArrayList<>(
                         continued(readings, new SignMeaning(Sign.CONTINUED, about, null, ink), at));
+        for (Rewind rewind : group.past().resets().rewinds()) {
+            if (rewind.id().equals(id)) {
+                String from = grouped(rewind.from());
+                all.add(
+                        note(
+                                "reset" + at,
+                                Look.PILL,
+                                new SignMeaning(Sign.RESET, about, null, ink),
+                                say("before the reset: %s", from),
+                                say("before: %s", from)));
+            }
+        }
         long next = readings.next();
         if (next >= 0) {
             all.add(
@@ -527,6 +587,9 @@ record GridReaders(
                         "continued" + at,
                         Look.PILL,
                         meaning.at(offset, offset + 1),
+                        readings.beganAtCommit(last)
+                                ? say("continued at committed %s", number)
+                                : text,
                         text,
                         say("from %s", number)));
     }

@@ -7,10 +7,12 @@ import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.sign.Note;
 import dev.vitrine.ui.sign.Note.Look;
+import dev.vitrine.ui.stage.content.Reader;
 import dev.vitrine.ui.stage.content.Replication;
 import dev.vitrine.ui.stage.content.StageContent;
 import dev.vitrine.ui.stage.content.StageOptions;
@@ -58,12 +60,28 @@ record GridRoles(Replication replication) {
                         say("%s of %s in sync", inSync, all),
                         say("%s of %s", inSync, all),
                         inSync + "/" + all);
-        return isr.isNamed()
+        boolean isShown =
+                isr.isNamed()
                         || (inSync < all
                                 && content().options().explains(Term.ISR)
-                                && content().wants(Sign.ISR))
-                ? List.of(isr)
-                : List.of();
+                                && content().wants(Sign.ISR, Sign.ANSWER));
+        if (!isShown) {
+            return List.of();
+        }
+        // The minimum matters once the next failure can stop the writing.
+        return replication.explainsMinimum()
+                        && inSync < all
+                        && replication.minimum() > 1
+                        && inSync <= replication.minimum()
+                ? List.of(
+                        isr,
+                        note(
+                                        "minimum-" + partition.id(),
+                                        Look.QUIET,
+                                        SignMeaning.of(Sign.NOTE, ink, replication.subject()),
+                                        say("needs %s", replication.minimum()))
+                                .named(false))
+                : List.of(isr);
     }
 
     List<Note> of(NodeView node) {
@@ -91,6 +109,16 @@ record GridRoles(Replication replication) {
                             SignMeaning.of(Sign.HIGH_WATERMARK, Ink.TEXT, replica),
                             say("high watermark %s", high),
                             say("end %s", high)));
+            ReplicaView log = partition.log(node.id());
+            if (log != null && Reader.isHeldBack(log)) {
+                String stable = grouped(log.lastStableOffset());
+                ifNamed.add(
+                        note(
+                                "last-stable-offset" + at,
+                                Look.FILLED_PILL,
+                                SignMeaning.of(Sign.LAST_STABLE_OFFSET, Ink.ACCENT, replica),
+                                say("last stable offset: %s", stable)));
+            }
         } else if (node.isUp()) {
             boolean isOut = !partition.isr().contains(node.id()) && options.explains(Term.ISR);
             (isOut ? always : ifNamed)

@@ -46,6 +46,7 @@ import dev.vitrine.ui.stage.part.Legend;
 import dev.vitrine.ui.stage.part.StageButton;
 import dev.vitrine.ui.stage.part.TurnButtons;
 import dev.vitrine.ui.stage.wire.HeldFrames;
+import dev.vitrine.ui.stage.wire.HeldOnLanes;
 import dev.vitrine.ui.stage.wire.Routes;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Palette;
@@ -71,13 +72,7 @@ final class GridStage implements Arrangement {
                     Sign.TIMES,
                     Sign.EPOCH_RECORDS,
                     Sign.CHANGED_LOG,
-                    Sign.LAST_STABLE_OFFSET,
-                    Sign.RESET,
-                    Sign.RESET_REFUSED,
-                    Sign.COMMIT_RULE,
                     Sign.UNREAD,
-                    Sign.START,
-                    Sign.ON_FAILURE,
                     Sign.LOCKED,
                     Sign.HOLDS,
                     Sign.ACCEPTED,
@@ -86,24 +81,14 @@ final class GridStage implements Arrangement {
                     Sign.DELIVERIES,
                     Sign.USER,
                     Sign.ACL,
-                    Sign.ISOLATION,
                     Sign.OUT_OF_DATE,
                     Sign.SIZE_LIMIT,
                     Sign.ORDER,
                     Sign.TABLE,
                     Sign.SEGMENT,
                     Sign.ACTIVE_SEGMENT,
-                    Sign.PROTOCOL,
-                    Sign.SAME_PLACE,
-                    Sign.NAME_TAG,
                     Sign.INTERNAL_TOPIC,
-                    Sign.READS_FROM,
                     Sign.BATCH_BYTES,
-                    Sign.LINGERING,
-                    Sign.BATCH_COSTS,
-                    Sign.BATCH_SETTINGS,
-                    Sign.QUOTA,
-                    Sign.INJECTED,
                     Sign.READERS,
                     Sign.STOPPED,
                     Sign.GAVE_UP,
@@ -239,6 +224,7 @@ final class GridStage implements Arrangement {
         clients.addNotes(placer, scene.rules()::ofClient);
         wires = new GridWires(scene, frame, writers(places));
         wires.draw(below);
+        new HeldOnLanes(above, content, wires, placer.taken()).draw(input.palette());
         if (scene.readers().isEmpty() && content.options().showsInternals()) {
             ColumnItem.Empty empty = ColumnItem.Empty.of(content, false);
             Box column = frame.readers();

@@ -33,9 +33,10 @@ record Layers(DrawingBuilder below, DrawingBuilder above, DrawingBuilder top, Pl
             Highlight highlight,
             RecordContents contents) {
         StageContent content = arrangement.content();
-        placer.draw();
+        Box area = new Box(0, 0, width, height);
+        placer.draw(area);
         Drawing cards = above.drawing(width, height);
-        Callout callout = new Callout(top, placer.taken(), new Box(0, 0, width, height));
+        Callout callout = new Callout(top, placer.taken(), area);
         Pins.draw(callout, cards, content);
         AnswerMarks.draw(callout, cards, content.options().answers());
         return new StageDrawing(

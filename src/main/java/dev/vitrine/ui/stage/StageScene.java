@@ -14,11 +14,13 @@ import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.RecordHighlight;
 import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.draw.TakenPlaces;
 import dev.vitrine.ui.draw.TextMeasure;
 import dev.vitrine.ui.grid.GridScene;
 import dev.vitrine.ui.grid.Readers;
 import dev.vitrine.ui.log.Cell;
 import dev.vitrine.ui.log.Detail;
+import dev.vitrine.ui.log.LogDrawing;
 import dev.vitrine.ui.log.LogMark;
 import dev.vitrine.ui.log.LogRow;
 import dev.vitrine.ui.log.OffsetWindow;
@@ -34,8 +36,11 @@ import dev.vitrine.ui.stage.content.RecordContents;
 import dev.vitrine.ui.stage.content.Replication;
 import dev.vitrine.ui.stage.content.StageContent;
 import dev.vitrine.ui.stage.geometry.LogScroll;
+import dev.vitrine.ui.stage.geometry.RecordMeasures;
+import dev.vitrine.ui.stage.row.OffsetPlaces;
 import dev.vitrine.ui.stage.row.StageLogs;
 import dev.vitrine.ui.stage.rule.SignRules;
+import dev.vitrine.workload.ConsumerPlan;
 
 import org.jspecify.annotations.Nullable;
 
@@ -67,7 +72,7 @@ final class StageScene implements GridScene {
         this.highlight = highlight;
         this.wanted = wanted;
         this.rules = new SignRules(content, contents);
-        this.readers = new GridReaders(content, contents, highlight, rules).all();
+        this.readers = new GridReaders(content, contents, highlight, rules, measure).all();
     }
 
     StageContent content() {
@@ -102,8 +107,37 @@ final class StageScene implements GridScene {
     }
 
     @Override
-    public boolean awaitsReaders() {
-        return content.options().showsInternals();
+    public int readersAhead() {
+        int least = content.options().showsInternals() ? 1 : 0;
+        for (TopicView topic : content.topics()) {
+            least =
+                    Math.max(
+                            least,
+                            (int)
+                                    content.outlook().consumers().stream()
+                                            .filter(plan ->
+                                                    plan.topics().contains(topic.name())
+                                                            && content.outlook().names(plan))
+                                            .map(ConsumerPlan::group)
+                                            .distinct()
+                                            .count());
+        }
+        return least;
+    }
+
+    @Override
+    public double keyWidth() {
+        return RecordMeasures.keysWidth(measure, content);
+    }
+
+    @Override
+    public long expectedRecords(String topic) {
+        return content.outlook().records().getOrDefault(topic, 0L);
+    }
+
+    @Override
+    public void offerAnswers(LogDrawing log, TakenPlaces taken) {
+        OffsetPlaces.draw(content.options().answers(), log, taken);
     }
 
     @Override
@@ -134,9 +168,14 @@ final class StageScene implements GridScene {
     @Override
     public @Nullable Range namedOffsets(TopicPartition id) {
         Subject partition = new Subject.OfPartition(id.topic(), id.partition());
-        return content.options().references().stream()
-                .filter(each -> each.subjects().contains(partition))
-                .flatMap(each -> Stream.ofNullable(each.offsets()))
+        Stream<Range> answers =
+                content.options().answers().in(id).stream()
+                        .map(spot -> new Range(spot.offset(), spot.offset() + 1));
+        Stream<Range> named =
+                content.options().references().stream()
+                        .filter(each -> each.subjects().contains(partition))
+                        .flatMap(each -> Stream.ofNullable(each.offsets()));
+        return Stream.concat(answers, named)
                 .reduce((one, other) ->
                         new Range(
                                 Math.min(one.from(), other.from()), Math.max(one.to(), other.to())))
@@ -159,7 +198,8 @@ final class StageScene implements GridScene {
 
     @Override
     public long reach(PartitionView partition, int truncatedMax) {
-        long reach = LogScroll.end(partition);
+        long reach =
+                Math.max(LogScroll.end(partition), content.options().answers().end(partition.id()));
         for (ReplicaView log : partition.logs()) {
             for (Truncation cut : truncations(partition, log)) {
                 reach =

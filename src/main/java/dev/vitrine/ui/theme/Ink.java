@@ -59,13 +59,16 @@ public enum Ink {
     /// Hues there are; partitions beyond share them.
     public static final int HUES = 6;
 
-    private static final Ink[] HUE_FILLS = {HUE_1, HUE_2, HUE_3, HUE_4, HUE_5, HUE_6};
+    /// Blue and pink come first. The later ones are near the colours of warnings, of "in sync" and
+    /// of groups.
+    private static final Ink[] HUE_FILLS = {HUE_2, HUE_5, HUE_1, HUE_3, HUE_6, HUE_4};
+
     private static final Ink[] HUE_TEXTS = {
-        HUE_1_TEXT, HUE_2_TEXT, HUE_3_TEXT, HUE_4_TEXT, HUE_5_TEXT, HUE_6_TEXT
+        HUE_2_TEXT, HUE_5_TEXT, HUE_1_TEXT, HUE_3_TEXT, HUE_6_TEXT, HUE_4_TEXT
     };
 
-    /// Epochs begin with another hue than partitions.
-    private static final int EPOCH_HUE = 1;
+    /// Blue, green and purple, and then the others.
+    private static final int[] EPOCH_HUES = {0, 3, 5, 1, 4, 2};
 
     /// The fill of the n-th hue; any number.
     public static Ink hue(int n) {
@@ -74,7 +77,7 @@ public enum Ink {
 
     /// The number of the hue for the records of a leader epoch.
     public static int hueOfEpoch(int leaderEpoch) {
-        return leaderEpoch + EPOCH_HUE;
+        return EPOCH_HUES[Math.floorMod(leaderEpoch, HUES)];
     }
 
     /// The n-th hue for text; any number.

@@ -14,6 +14,7 @@ import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.stage.StageLayout;
 import dev.vitrine.ui.stage.content.NamedElements;
 import dev.vitrine.ui.stage.content.StageOptions;
@@ -21,6 +22,8 @@ import dev.vitrine.ui.still.StageMeasure;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -28,17 +31,17 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// The grid in a lesson: three partitions on three brokers, and two cooks.
 class GridSignsTest {
 
-    private static final double WIDTH = 1_150;
-    private static final double HEIGHT = 440;
-
     private final ClusterScript script = new ClusterScript();
     private final List<Reference> references = new ArrayList<>();
     private final List<Action> turn = new ArrayList<>();
+    private double width = 1_150;
+    private double height = 440;
 
     GridSignsTest() {
         script.nodes(3);
@@ -70,13 +73,14 @@ class GridSignsTest {
     private Drawing draw() {
         StageLayout stage = new StageLayout();
         stage.setContents(new CannedRecords());
+        stage.setNarrow(width < 960);
         stage.setOptions(new StageOptions(true, EnumSet.allOf(Term.class), turn, references, null));
         Drawing drawing =
                 Canned.draw(
                         stage,
-                        Exhibit.of(() -> stage, "", "", script, null, WIDTH, HEIGHT),
-                        WIDTH,
-                        HEIGHT);
+                        Exhibit.of(() -> stage, "", "", script, null, width, height),
+                        width,
+                        height);
         assertThat(new StageMeasure(drawing).faults()).isEmpty();
         return drawing;
     }
@@ -133,7 +137,7 @@ class GridSignsTest {
 
         assertThat(
                         NamedElements.of(older, draw().elements())
-                                .problem(new Box(0, 0, WIDTH, HEIGHT), 1))
+                                .problem(new Box(0, 0, width, height), 1))
                 .isEmpty();
     }
 
@@ -154,6 +158,64 @@ class GridSignsTest {
         turn.add(new Action.CrashClient("ben"));
 
         assertThat(element("turn-0").text()).isEqualTo("ben: Pull the plug");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {480, 700, 950})
+    void aNarrowStageHasTheProducersAboveTheGrid(int narrow) {
+        width = narrow;
+        height = 560;
+        assertThat(element("client-shop").bounds().bottom())
+                .isLessThan(element("broker-1").bounds().y());
+        assertThat(element("role-orders-1@2").text()).isEqualTo("leader");
+        assertThat(covers("ben", "lag-orders-2-kitchen")).isTrue();
+    }
+
+    @Test
+    void aNarrowStageOfOnePartitionHasTheConsumersBelowTheBrokers() {
+        width = 480;
+        height = 560;
+        script.topic("bills", List.of(List.of(1, 2, 3)));
+        script.producer("till", "bills", Map.of());
+        script.consumer("post", "bills", "post");
+        StageLayout stage = new StageLayout();
+        stage.setNarrow(true);
+        stage.setOnPress(_ -> false);
+        Exhibit exhibit = Exhibit.of(() -> stage, "", "", script, null, width, height);
+        stage.pressed(
+                Objects.requireNonNull(
+                        Canned.draw(stage, exhibit, width, height).element("row-bills-0")));
+        Drawing drawing = Canned.draw(stage, exhibit, width, height);
+
+        assertThat(new StageMeasure(drawing).faults()).isEmpty();
+        assertThat(
+                        Stream.of("client-till", "broker-1", "broker-3", "client-post")
+                                .map(id ->
+                                        Objects.requireNonNull(drawing.element(id), id)
+                                                .bounds()
+                                                .y()))
+                .isSorted()
+                .doesNotHaveDuplicates();
+    }
+
+    @Test
+    void aMemberSaysWhatItsCardWouldSayWhileATextRefersToIt() {
+        script.consumer("cem", "orders", "bar", Map.of("isolation.level", "read_committed"));
+        Reference isolation = refer(Sign.ISOLATION, null, new Subject.OfClient("cem"));
+        assertThat(NamedElements.of(isolation, draw().elements()).elements())
+                .extracting(DrawnElement::text)
+                .containsExactly("reads only committed");
+    }
+
+    @Test
+    void recordsThatATextPicksHaveAFrame() {
+        Box cell = element("cell-orders-1@2-8").bounds();
+        Predicate<Shape> isFrame =
+                shape -> shape instanceof Shape.Plate plate && plate.box().equals(cell.inset(-1));
+        assertThat(draw().shapes()).noneMatch(isFrame);
+
+        refer(Sign.RECORDS, new Range(8, 9), new Subject.OfPartition("orders", 1));
+        assertThat(draw().shapes()).anyMatch(isFrame);
     }
 
     @Test

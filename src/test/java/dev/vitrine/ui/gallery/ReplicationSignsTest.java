@@ -87,7 +87,9 @@ final class ReplicationSignsTest {
     void neighboursShareOneFrame() {
         script.partition("orders", 0, List.of(2, 1), 1);
 
-        assertThat(signs(Sign.ISR)).extracting(DrawnElement::text).containsExactly("in sync: 1, 2");
+        assertThat(signs(Sign.ISR))
+                .extracting(DrawnElement::text)
+                .containsExactly("in sync: brokers 1, 2");
         Box frame = signs(Sign.ISR).getFirst().bounds();
         assertThat(frame.contains(card(1).union(card(2)))).isTrue();
         assertThat(frame.overlaps(card(3))).isFalse();

@@ -147,7 +147,6 @@ class StageLevelsTest {
     @EnumSource(
             value = ZoomLevel.class,
             names = {"ROWS", "LANES"})
-    @Test
     void whatIsNotInViewIsCountedWithItsTrouble() {
         Drawing drawing = draw(ZoomLevel.ROWS, TROUBLE);
         Map<String, String> shown = replicas(drawing);

@@ -127,8 +127,20 @@ final class CellNamesTest {
 
     @Test
     void keysOfALessonThatBeginAlikeShowWhereTheyDiffer() {
+        assertThat(namesInALesson("cust-1041", "cust-2177", "Ann"))
+                .containsExactly("…1041", "…2177", "Ann");
+    }
+
+    @Test
+    void keyThatIsAloneInItsRowKeepsItsNumber() {
+        assertThat(namesInALesson("acct-1013", "acct-1013")).containsOnly("…1013");
+        assertThat(namesInALesson("patient-00417")).containsOnly("…417");
+        assertThat(namesInALesson("north-17", "south-17")).doesNotHaveDuplicates();
+    }
+
+    private static List<String> namesInALesson(String... keys) {
         List<Cell> cells = new ArrayList<>();
-        for (String key : List.of("cust-1041", "cust-2177", "Ann")) {
+        for (String key : keys) {
             long at = cells.size();
             RecordId id = new RecordId("shop", at + 1);
             RecordRow row = new RecordRow(at, 0, 0, key, id + " soup", "", "", -1, null, id);
@@ -147,6 +159,6 @@ final class CellNamesTest {
         CellNames names =
                 CellNames.of(cells, 5.5 * LETTER, false, (text, _) -> text.length() * LETTER);
 
-        assertThat(cells).map(names::line).containsExactly("…1041", "…2177", "Ann");
+        return cells.stream().map(names::line).toList();
     }
 }

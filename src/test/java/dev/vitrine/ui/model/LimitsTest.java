@@ -20,6 +20,7 @@ class LimitsTest {
     private static final Set<String> OF_INPUT =
             Set.of(
                     "workload.ClientNames.CHARS_MAX",
+                    "workload.ledger.RecordId.NAME_CHARS_MAX",
                     "workload.ProducerPlan.RECORD_BYTES_MAX",
                     "workload.ProducerPlan.RECORDS_PER_SECOND_MAX",
                     "workload.ConsumerPlan.TOPICS_MAX",

@@ -31,7 +31,7 @@ class PlacerTest {
     }
 
     private Drawing draw() {
-        placer.draw();
+        placer.draw(LINE.line());
         return drawing.drawing(100, 18);
     }
 
@@ -66,6 +66,15 @@ class PlacerTest {
         assertThat(drawn.elements())
                 .extracting(DrawnElement::value)
                 .containsExactly(new Dropped(LAG, Dropped.Cause.NO_ROOM));
+    }
+
+    @Test
+    void aNamedNoteWithoutRoomInItsLineStandsNearby() {
+        add("lag", true, "far too many letters");
+        placer.draw(new Box(0, 0, 400, 100));
+        assertThat(drawing.drawing(400, 100).labels())
+                .singleElement()
+                .satisfies(label -> assertThat(label.box().y()).isBetween(18.0, 40.0));
     }
 
     @Test

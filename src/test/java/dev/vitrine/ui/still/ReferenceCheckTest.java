@@ -128,7 +128,7 @@ final class ReferenceCheckTest {
             player.setHurrying(true);
             Outcome outcome = ReferenceCheck.play(player, student, feed, library, findings);
             assertThat(outcome.broken()).isEmpty();
-            assertThat(findings.all()).isEmpty();
+            assertThat(findings.all()).as(lesson.id()).isEmpty();
             return outcome;
         }
     }

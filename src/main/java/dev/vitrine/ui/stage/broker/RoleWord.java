@@ -71,7 +71,11 @@ record RoleWord(
         return content.options().explains(term)
                 && (term == Term.LEADER
                         ? partition.replicas().size() > 1 || content.chapterWants(Sign.LEADER)
-                        : partition.isOffline() || content.chapterWants(Sign.FOLLOWER));
+                        : partition.isOffline()
+                                || content.chapterWants(Sign.FOLLOWER)
+                                || (ink != Ink.DEAD_TEXT
+                                        && content.chapterWants(
+                                                Sign.LEADER, Sign.BARRIER, Sign.ISR)));
     }
 
     double width(DrawingBuilder drawing) {

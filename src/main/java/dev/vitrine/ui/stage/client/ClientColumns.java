@@ -164,6 +164,34 @@ public final class ClientColumns {
     /// Asks the placer for what the rules say about the clients that have cards. It stands outside
     /// of the cards.
     public void addNotes(Placer placer, Function<ClientView, List<Note>> rules) {
+        eachCard((client, view, card) -> {
+            placer.taken().reserve(card.inset(ClientPlaces.EDGE + 1));
+            rules.apply(view).forEach(note -> placer.add(note, around(client, card)));
+            new TableNote(
+                            new NoteOnCard(drawing, content, view, card.width()),
+                            client,
+                            summary.contents())
+                    .wrongKeys(summary.received())
+                    .forEach(note -> placer.add(note, around(client, card)));
+        });
+    }
+
+    /// For notes that are known only after the wires are drawn.
+    public void addMoreNotes(Placer placer, Function<ClientView, List<Note>> rules) {
+        eachCard((client, view, card) ->
+                rules.apply(view).forEach(note -> placer.add(note, around(client, card))));
+    }
+
+    private List<Place> around(StageClient client, Box card) {
+        return ClientPlaces.around(
+                card, client.kind() != StageClient.Kind.CONSUMER && !content.isNarrow());
+    }
+
+    private interface CardVisitor {
+        void visit(StageClient client, ClientView view, Box card);
+    }
+
+    private void eachCard(CardVisitor visitor) {
         for (StageClient client :
                 Stream.concat(
                                 StageClient.left(content).stream(),
@@ -175,18 +203,7 @@ public final class ClientColumns {
                             ? places.reader(client.name())
                             : places.left(client.name());
             if (view != null && card != null) {
-                placer.taken().reserve(card.inset(ClientPlaces.EDGE + 1));
-                List<Place> around =
-                        ClientPlaces.around(
-                                card,
-                                client.kind() != StageClient.Kind.CONSUMER && !content.isNarrow());
-                rules.apply(view).forEach(note -> placer.add(note, around));
-                new TableNote(
-                                new NoteOnCard(drawing, content, view, card.width()),
-                                client,
-                                summary.contents())
-                        .wrongKeys(summary.received())
-                        .forEach(note -> placer.add(note, around));
+                visitor.visit(client, view, card);
             }
         }
     }

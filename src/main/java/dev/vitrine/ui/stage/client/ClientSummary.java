@@ -14,6 +14,7 @@ import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.model.OutsideClientText;
+import dev.vitrine.ui.sign.Note;
 import dev.vitrine.ui.stage.content.BatchSigns;
 import dev.vitrine.ui.stage.content.ClientColours;
 import dev.vitrine.ui.stage.content.Pipeline;
@@ -37,12 +38,14 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Makes the card of a client from the snapshot. [ProducerSummary], [ConsumerSummary] and
 /// [OutsideSummary] have what only one kind of client says.
 ///
 /// @param controls those of the student's turn
-record ClientSummary(
+public record ClientSummary(
         DrawingBuilder drawing,
         StageContent content,
         ReceivedRecords received,
@@ -50,6 +53,9 @@ record ClientSummary(
         List<TurnControl> controls) {
     /// Below a name tag.
     private static final double TAG_AIR = 3;
+
+    /// On a card of this width no sentence breaks.
+    private static final double ONE_LINE = 600;
 
     /// @param records how many of the records that it received the card may list. Above 0 a
     ///   producer has room for its note
@@ -183,6 +189,39 @@ record ClientSummary(
                 asides,
                 parts,
                 extras);
+    }
+
+    /// For a stage without such cards: those parts of the card that a text refers to.
+    public List<Note> namedNotes(StageClient client) {
+        if (client.view() == null || !content.isFocused()) {
+            return List.of();
+        }
+        ClientCard card = card(client, ClientDetail.FULL, 0, ONE_LINE);
+        List<Note> notes = new ArrayList<>();
+        for (CardPart part :
+                Stream.concat(card.parts().stream(), card.extras().stream()).toList()) {
+            if (part
+                            instanceof
+                            CardNote(
+                                    String id,
+                                    List<CardPart> lines,
+                                    boolean _,
+                                    SignMeaning meaning)
+                    && meaning.sign() != null
+                    && !lines.isEmpty()) {
+                String whole = lines.stream().map(CardPart::text).collect(Collectors.joining(", "));
+                notes.add(
+                        content.marked(
+                                        Note.of(
+                                                id,
+                                                Note.Look.PILL,
+                                                meaning,
+                                                whole,
+                                                lines.getFirst().text()))
+                                .withTip(whole));
+            }
+        }
+        return notes.stream().filter(Note::isNamed).toList();
     }
 
     private List<CardPart> aboutTransactionsAndWriting(

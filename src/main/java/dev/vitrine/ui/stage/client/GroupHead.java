@@ -86,7 +86,10 @@ public record GroupHead(String name, @Nullable GroupView group, Ink ink, StageCo
             if (group != null && isWanted(Sign.GENERATION) && options().explains(Term.GENERATION)) {
                 lines.add(pill(Sign.GENERATION, say("generation %s", grouped(group.generation()))));
             } else if (hasLine && detail != ClientDetail.BARE) {
-                lines.add(CardPart.Line.of(explained(), TextStyle.BODY, Ink.MUTED));
+                lines.add(
+                        content.names(Sign.LAG)
+                                ? CardPart.Line.of(explained(), TextStyle.TITLE, ink)
+                                : CardPart.Line.of(explained(), TextStyle.BODY, Ink.MUTED));
             }
             if (group != null && isWanted(Sign.PROTOCOL)) {
 

@@ -42,7 +42,17 @@ record NameTag(DrawingBuilder drawing, StageContent content, StageClient client,
         String instance = new Membership(client).instanceId();
         return instance.isEmpty() || !options.explains(Term.STATIC_MEMBER)
                 ? List.of()
-                : tag(setting(Membership.INSTANCE_ID, instance), false);
+                : ofStaticMember(instance);
+    }
+
+    private List<CardPart> ofStaticMember(String instance) {
+        List<CardPart> lines = setting(Membership.INSTANCE_ID, instance);
+        if (content.options().refersTo(Sign.NAME_TAG, new Subject.OfClient(client.name()))) {
+            lines.addFirst(
+                    CardPart.Line.of(
+                            say("fixed name"), TextStyle.STRONG, ClientColours.ink(client)));
+        }
+        return tag(lines, false);
     }
 
     private static String transactionalId(ClientView view) {

@@ -227,7 +227,7 @@ record ProducerSummary(
         if (options.explains(Term.ACKS)
                 && !acks.isEmpty()
                 && (!isUsual
-                        || (content.wantsSetting("acks")
+                        || ((content.wantsSetting("acks") || content.outlook().speaksOfAcks())
                                 && !new BatchSigns(content).areTheSubject()))) {
             return Optional.of(
                     say(

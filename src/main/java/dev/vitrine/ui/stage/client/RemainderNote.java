@@ -28,7 +28,7 @@ record RemainderNote(NoteOnCard note, Ink ink, RecordContents contents) {
         }
         int count = topic.partitions().size();
         List<CardPart> lines = new ArrayList<>();
-        lines.addAll(note.words(say("number of the key ÷ %s", count), TextStyle.STRONG, Ink.TEXT));
+        lines.addAll(note.words(say("hash of the key ÷ %s", count), TextStyle.STRONG, Ink.TEXT));
         lines.addAll(note.words(say("remainder → partition"), TextStyle.BODY, Ink.TEXT));
         new KeyedRecords(note.content(), contents)
                 .of(note.client().name()).stream()

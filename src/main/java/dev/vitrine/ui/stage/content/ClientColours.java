@@ -16,8 +16,8 @@ public final class ClientColours {
     /// @param fill for marks
     public record Colour(Ink fill, Ink text) {}
 
-    private static final List<Colour> WRITERS = List.of(own(Ink.SLATE), hue(5));
-    private static final List<Colour> READERS = List.of(hue(3), own(Ink.OLIVE), own(Ink.CYAN));
+    private static final List<Colour> WRITERS = List.of(own(Ink.SLATE), hue(4));
+    private static final List<Colour> READERS = List.of(hue(5), own(Ink.OLIVE), own(Ink.CYAN));
 
     private ClientColours() {}
 

@@ -3,6 +3,7 @@ package dev.vitrine.ui.stage.content;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Reference;
+import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Spot;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.projection.snapshot.Subject;
@@ -12,6 +13,7 @@ import dev.vitrine.workload.ProducerPlan;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,7 +23,6 @@ import java.util.Set;
 ///
 /// @param references those of all its steps
 /// @param terms those that the lesson has introduced by its end
-/// @param asksForOffset whether the answer to a question is a place in a log
 /// @param records how many the fullest partition of each topic may have by its end
 /// @param producers those that run at some time of the chapter, like `consumers`
 /// @param hasRights whether the lesson has users or ACLs
@@ -29,17 +30,18 @@ public record Outlook(
         Lesson.Picture picture,
         List<Reference> references,
         Set<Term> terms,
-        boolean asksForOffset,
         Map<String, Long> records,
         List<ProducerPlan> producers,
         List<ConsumerPlan> consumers,
-        boolean hasRights) {
+        boolean hasRights,
+        boolean speaksOfAcks,
+        long stepsWithControllers) {
     /// Only the present state counts.
     public static final Outlook NONE = of(Lesson.Picture.AUTO);
 
     public static Outlook of(Lesson.Picture picture) {
         return new Outlook(
-                picture, List.of(), Set.of(), false, Map.of(), List.of(), List.of(), false);
+                picture, List.of(), Set.of(), Map.of(), List.of(), List.of(), false, false, 0);
     }
 
     /// @param index of the chapter, from 0
@@ -47,6 +49,8 @@ public record Outlook(
         Lesson.Chapter chapter = lesson.chapters().get(index);
         Lesson soFar = lesson.withChapters(lesson.chapters().subList(0, index + 1));
         List<Action> actions = new ArrayList<>(soFar.actions());
+        // What the student sends after the last step may scroll.
+        int ofSteps = actions.size();
         List<Reference> references = new ArrayList<>(lesson.referencesOfResults());
         chapter.steps().forEach(step -> references.addAll(step.guidance().references()));
         if (index == lesson.chapters().size() - 1) {
@@ -60,7 +64,9 @@ public record Outlook(
         ExpectedRecords expected = new ExpectedRecords();
         for (int i = 0; i < actions.size(); i++) {
             boolean isEarlier = i < before;
-            expected.add(actions.get(i));
+            if (i < ofSteps) {
+                expected.add(actions.get(i));
+            }
             switch (actions.get(i)) {
                 case Action.StartProducer(var plan) -> {
                     producers.put(plan.name(), plan);
@@ -85,14 +91,22 @@ public record Outlook(
         return new Outlook(
                 chapter.picture(),
                 references,
-                Set.copyOf(soFar.introduces()),
-                !offsets.isEmpty(),
+                new LinkedHashSet<>(soFar.introduces()),
                 expected.fullest(),
                 List.copyOf(producers.values()),
                 List.copyOf(consumers.values()),
                 actions.stream()
                         .anyMatch(each ->
-                                each instanceof Action.SetAcl || each instanceof Action.SetUser));
+                                each instanceof Action.SetAcl || each instanceof Action.SetUser),
+                chapter.steps().stream()
+                        .anyMatch(step -> (step.narration() + step.explanation()).contains("acks")),
+                chapter.steps().stream()
+                        .filter(step ->
+                                step.guidance().references().stream()
+                                        .anyMatch(each ->
+                                                each.sign() == Sign.MAJORITY
+                                                        || each.sign() == Sign.ACTIVE_CONTROLLER))
+                        .count());
     }
 
     private static boolean names(List<Reference> references, Subject thing) {
@@ -102,5 +116,10 @@ public record Outlook(
     /// Whether a text refers to a thing, or to a sign of it.
     boolean names(Subject thing) {
         return names(references, thing);
+    }
+
+    /// Whether a text refers to a consumer or to its group.
+    public boolean names(ConsumerPlan plan) {
+        return names(new Subject.OfClient(plan.name())) || names(new Subject.OfGroup(plan.group()));
     }
 }

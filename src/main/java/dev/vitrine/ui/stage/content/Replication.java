@@ -92,16 +92,16 @@ public record Replication(StageContent content, PartitionView partition) {
         return explainsMinimum() && partition.isr().size() < minimum();
     }
 
-    private boolean explainsMinimum() {
+    public boolean explainsMinimum() {
         return content.options().explains(Term.MIN_INSYNC_REPLICAS);
     }
 
-    private int minimum() {
+    public int minimum() {
         return SettingsFold.minInSyncOf(content.snapshot(), partition);
     }
 
-    /// `in sync: 1, 2`, or `2 in sync, needs 2` once the minimum is explained; or that nobody
-    /// leads.
+    /// `in sync: brokers 1, 2`, or `2 in sync, needs 2` once the minimum is explained; or that
+    /// nobody leads.
     public String inSyncText() {
         if (partition.isOffline()) {
             List<Integer> awaited = awaited();
@@ -115,7 +115,9 @@ public record Replication(StageContent content, PartitionView partition) {
         }
         return isr.isEmpty()
                 ? say("none in sync")
-                : say("in sync: %s", listed(isr.stream().sorted().toList()));
+                : say(
+                        "in sync: {1$broker|brokers} %2$s",
+                        isr.size(), listed(isr.stream().sorted().toList()));
     }
 
     /// `in sync: 1, 3`, with the minimum once that is explained.

@@ -33,9 +33,6 @@ import java.util.stream.Stream;
 public final class StageContent {
     private static final int HUES_PER_TOPIC = 3;
 
-    /// In a lesson no partition has the colour of the first group, or the green of "in sync".
-    private static final List<Integer> LESSON_HUES = List.of(0, 1, 4, 4, 1, 0, 1, 0, 4);
-
     /// With more partitions in the grid, each topic has one colour.
     private static final int COLOURED_PARTITIONS_MAX = 6;
 
@@ -209,6 +206,14 @@ public final class StageContent {
                                         && wanted.test(new Subject.OfClient(each.name())));
     }
 
+    /// Whether the step names a group or one of its members, or acts on one.
+    public boolean isAbout(GroupView group) {
+        return !isFocused
+                || needs == null
+                || has(group, this::names)
+                || has(group, needs.now()::contains);
+    }
+
     /// Whether the step names other groups of a partition, or names none and acts on others.
     public boolean isBesideThePoint(GroupView group, TopicPartition id) {
         List<GroupView> all = readingGroups.shown(id);
@@ -269,8 +274,12 @@ public final class StageContent {
     /// lost.
     private List<NodeView> shownControllers() {
         List<NodeView> all = snapshot.nodes().stream().filter(node -> !node.broker()).toList();
+        // If only one step needs them, the brokers have the room in the others.
+        boolean isKept = needs == null || outlook.stepsWithControllers() > 1;
         boolean isNeeded =
-                chapterWants(Sign.MAJORITY, Sign.ACTIVE_CONTROLLER)
+                (isKept
+                                ? chapterWants(Sign.MAJORITY, Sign.ACTIVE_CONTROLLER)
+                                : wants(Sign.MAJORITY, Sign.ACTIVE_CONTROLLER))
                         || Majority.of(snapshot).isLost()
                         || all.stream()
                                 .anyMatch(node ->
@@ -509,10 +518,14 @@ public final class StageContent {
         return right;
     }
 
+    /// A lesson takes the later hues only from the fourth partition of a topic on.
     public int hue(TopicPartition id) {
         int topic = ordinals.getOrDefault(id.topic(), 0);
-        int n = coloursTopics ? topic : topic * HUES_PER_TOPIC + id.partition();
-        return options.isLesson() ? LESSON_HUES.get(Math.floorMod(n, LESSON_HUES.size())) : n;
+        int partition = coloursTopics ? 0 : id.partition();
+        if (options.isLesson()) {
+            return partition < HUES_PER_TOPIC ? (topic + partition) % HUES_PER_TOPIC : partition;
+        }
+        return coloursTopics ? topic : topic * HUES_PER_TOPIC + partition;
     }
 
     public List<TopicView> topics() {

@@ -135,6 +135,14 @@ public record RecordMeasures(
             boolean keepsFreePlace =
                     !hasCopies(content) && wide >= Math.max(NAMES_FIT, pitch - GAP);
             pitch = keepsFreePlace ? wide : Math.max(pitch, wide);
+            // Long keys take the free places.
+            pitch =
+                    Math.max(
+                            pitch,
+                            Math.min(
+                                    Math.min(
+                                            LARGE_PITCH_MAX, keysWidth(measure, content) + 3 * GAP),
+                                    Math.floor(width / (columns(content) + 1))));
             if (neverEnds(content)) {
                 pitch =
                         Math.max(
@@ -192,6 +200,16 @@ public record RecordMeasures(
                 .orElse(0);
     }
 
+    /// The widest key of the chapter.
+    public static double keysWidth(TextMeasure measure, StageContent content) {
+        return content.outlook().producers().stream()
+                .filter(plan -> content.isShown(plan.topic()))
+                .flatMap(plan -> plan.keys().stream())
+                .mapToDouble(key -> Math.ceil(measure.width(key, TextStyle.SMALL_STRONG)))
+                .max()
+                .orElse(0);
+    }
+
     private static boolean neverEnds(StageContent content) {
         return content.options().isLesson()
                 && (content.left().stream().anyMatch(each -> each.settings().containsKey("rate"))
@@ -226,7 +244,9 @@ public record RecordMeasures(
         long last = content.partitions().stream().mapToLong(LogScroll::end).max().orElse(0);
         long most = Math.max(FEW_RECORDS, columns(content));
         double offset = measure.width(NumberFormats.grouped(last), TextStyle.MONO) + OFFSET_AIR;
-        double least = Math.max(PITCH_MIN, Math.ceil(offset));
+        // On a narrow stage a long log scrolls, so that its records keep their names.
+        double least =
+                Math.max(content.isNarrow() ? NAMES_FIT + GAP : PITCH_MIN, Math.ceil(offset));
         if (most > RECORDS) {
             // Older records are left out anyway, so the others get room for their texts.
             double widest = Math.min(PITCH_MAX, Math.floor(width / CELLS_MIN));

@@ -21,7 +21,6 @@ import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 
@@ -86,7 +85,8 @@ public interface CardPart {
                 DrawingBuilder drawing, String text, TextStyle style, Ink ink, double width) {
             List<CardPart> lines = new ArrayList<>();
             StringBuilder line = new StringBuilder();
-            for (String word : Arrays.asList(text.split(" ", -1))) {
+            // A number keeps its unit.
+            for (String word : text.split("(?<!\\d) | (?!(?:m?s|min)\\b)", -1)) {
                 String longer = line.isEmpty() ? word : line + " " + word;
                 if (!line.isEmpty() && drawing.width(longer, style) > width) {
                     lines.add(of(line.toString(), style, ink));

@@ -148,7 +148,10 @@ public record Countdown(
     /// Without the cause.
     private String shortText() {
         if (timeout.hasRunOut() || content.isStill()) {
-            return say("%s after %s", effect(), Durations.of(timeout.limitMs()));
+            return say(
+                    timeout.hasRunOut() ? "%s after %s" : "%s if this lasts %s",
+                    effect(),
+                    Durations.of(timeout.limitMs()));
         }
         long leftMs = timeout.leftMs(content.nowMs());
         return leftMs == 0

@@ -70,8 +70,7 @@ record BatchBytes(SignLines lines, Ink ink) {
                         span.y() + AIR,
                         Math.max(2, Math.round(batch.plainBytes() * perByte)),
                         span.height() - 1);
-        double width =
-                Math.clamp(Math.round(batch.size().batchBytes() * perByte), 2, whole.width());
+        double width = Math.clamp(Math.rint(batch.size().batchBytes() * perByte), 2, whole.width());
         drawing.add(new Shape.Plate(whole, RADIUS, null, fill, 1, Shape.Dash.DASHED));
         drawing.add(
                 new Shape.Plate(

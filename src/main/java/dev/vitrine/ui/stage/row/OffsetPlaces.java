@@ -28,7 +28,7 @@ public final class OffsetPlaces {
 
     private OffsetPlaces() {}
 
-    static void draw(StageAnswers answers, LogDrawing drawn, TakenPlaces room) {
+    public static void draw(StageAnswers answers, LogDrawing drawn, TakenPlaces room) {
         ReplicaView log = drawn.row().log();
         LogTrack track = drawn.track();
         DrawingBuilder drawing = track.drawing();

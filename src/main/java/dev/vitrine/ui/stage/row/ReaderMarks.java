@@ -31,6 +31,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /// Asks the placer for the marks of the groups around the leader's cells, and for those of the log
 /// that have shapes of their own.
@@ -107,7 +108,10 @@ record ReaderMarks(StageContent content, RecordContents contents, SignLines line
     private void add(Box line, Readings readings, boolean isOneOfSeveral) {
         ReadTicks ticks = new ReadTicks(lines, line, readings);
         ticks.want();
-        if (content.chapterWants(Sign.CONTINUED)) {
+        // An earlier takeover would contradict a step about a rebalance or a gap.
+        if (content.chapterWants(Sign.CONTINUED)
+                && (content.names(Sign.CONTINUED)
+                        || !content.names(Sign.STATE, Sign.SKIPPED, Sign.MISSED))) {
             placer.add(
                     content.names(Sign.CONTINUED),
                     new ContinuedMark(
@@ -124,10 +128,22 @@ record ReaderMarks(StageContent content, RecordContents contents, SignLines line
                         Sign.UNREAD,
                         Sign.RESET,
                         Sign.RESET_REFUSED);
-        if (!content.isBesideThePoint(readings.reader().group(), lines.log().row().log().id())) {
+        Reader reader = readings.reader();
+        if (!content.isBesideThePoint(reader.group(), lines.log().row().log().id())
+                || Stream.of(Sign.POSITION, Sign.COMMITTED, Sign.LAG)
+                        .anyMatch(sign ->
+                                content.options()
+                                        .refersTo(
+                                                reader.meaning(
+                                                        sign, reader.ink(), lines.replica())))) {
             placer.add(isNamed, () -> progress(line, readings, isOneOfSeveral));
         }
-        placer.add(false, ticks::draw);
+        if (content.names(Sign.READ)
+                || content.isAbout(reader.group())
+                || content.readingGroups().shown(lines.log().row().log().id()).stream()
+                        .noneMatch(other -> !other.isShared() && content.isAbout(other))) {
+            placer.add(false, ticks::draw);
+        }
     }
 
     private void progress(Box line, Readings readings, boolean isOneOfSeveral) {

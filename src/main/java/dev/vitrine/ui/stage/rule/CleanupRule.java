@@ -77,8 +77,8 @@ final class CleanupRule implements SignRule {
                     replica.note(
                             "kept",
                             SignMeaning.of(Sign.NOTE, Ink.WARNING_TEXT, replica.subject()),
-                            Look.STRONG,
-                            say("kept for now: the newer records are in the active segment"));
+                            Look.FRAME,
+                            say("kept for now"));
             Notes.runs(
                             closed,
                             cell ->

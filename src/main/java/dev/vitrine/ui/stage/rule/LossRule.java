@@ -129,11 +129,16 @@ final class LossRule implements SignRule {
             return;
         }
         Ink ink = ghost.lost().isEmpty() && !isNamed ? Ink.MUTED : Ink.DANGER_TEXT;
-        String why =
-                !isNamed && areStoredAgain(replica.all())
-                        ? say("old copies: sent again, not lost")
-                        : reason(log, cut, notes);
-        notes.add(replica.note(Sign.DELETED, ink, Look.STRONG, why, count).atTruncated(range));
+        boolean isBack = !isNamed && areStoredAgain(replica.all());
+        String why = isBack ? say("old copies: sent again, not lost") : reason(log, cut, notes);
+        notes.add(
+                replica.note(
+                                Sign.DELETED,
+                                ink,
+                                Look.STRONG,
+                                why,
+                                isBack ? say("old copies") : count)
+                        .atTruncated(range));
         if (cut.isBelowOffsets() && isNamed && range.to() == log.logEndOffset() && replica.isUp()) {
             notes.add(
                     replica.note(

@@ -26,10 +26,13 @@ import java.util.List;
 final class ObstacleRule implements SignRule {
     @Override
     public void ofClient(ClientView client, Notes notes) {
-        StageContent content = notes.content();
-        if (content.hasLanes()) {
-            return;
+        if (!notes.content().hasLanes()) {
+            all(client, notes);
         }
+    }
+
+    static void all(ClientView client, Notes notes) {
+        StageContent content = notes.content();
         Subject subject = new Subject.OfClient(client.name());
         Denial denial = content.snapshot().rights().denials().get(client.name());
         if (denial != null) {

@@ -43,6 +43,18 @@ final class ReadingRule implements SignRule {
         for (Readings group : groups) {
             Reader reader = group.reader();
             failure(replica, group, notes);
+            // Where records wait, the bracket at them says it, and in the grid the group's column.
+            if (!reader.hasOwner()
+                    && !notes.content().isGrid()
+                    && Math.max(0, reader.committed()) >= replica.partition().logEnd()) {
+                notes.addIfNamed(
+                        replica.note(
+                                "unowned-" + reader.group().name(),
+                                reader.meaning(
+                                        Sign.NOBODY_READS, Ink.WARNING_TEXT, replica.subject()),
+                                Look.FILLED_PILL,
+                                say("nobody reads")));
+            }
             Notes.runs(group.cells(), cell -> copied(replica, reader, cell, notes))
                     .forEach(notes::add);
             CellRun.of(group.cells(), cell -> isMissed(replica, cell, reader, notes) ? true : null)
@@ -59,7 +71,10 @@ final class ReadingRule implements SignRule {
                                                             .shown(replica.id())
                                                             .size()
                                                     > 1))
-                    .forEach(notes::add);
+                    .forEach(
+                            groups.size() == 1 || notes.content().isAbout(reader.group())
+                                    ? notes::add
+                                    : notes::addIfNamed);
         }
         if (replica.isLeader() && groups.isEmpty() && notes.explains(Term.DEAD_LETTER_TOPIC)) {
             notes.content().snapshot().clients().stream()

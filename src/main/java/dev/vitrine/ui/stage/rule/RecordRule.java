@@ -2,8 +2,11 @@ package dev.vitrine.ui.stage.rule;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
+import dev.vitrine.projection.snapshot.Snapshot.Range;
+import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.run.RecordRow;
 import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.log.Cell;
@@ -26,6 +29,7 @@ final class RecordRule implements SignRule {
     public void ofReplica(ShownReplica replica, Notes notes) {
         List<Cell> cells = replica.cells();
         Notes.runs(cells, cell -> word(replica, cell, cells, notes)).forEach(notes::add);
+        named(replica, notes);
         for (Cell cell : cells) {
             RecordRow record = cell.record();
             if (record != null
@@ -35,6 +39,37 @@ final class RecordRule implements SignRule {
                 notes.addIfNamed(
                         replica.note(Sign.VALUE, Ink.TEXT, Look.FRAME, RecordText.content(record))
                                 .over(cell.offset(), cell.offset() + 1));
+            }
+        }
+    }
+
+    /// Frames the records that a text picks out of a log: on the broker that it names, or else on
+    /// the leader.
+    private static void named(ShownReplica replica, Notes notes) {
+        Note frame =
+                replica.note(
+                        "named",
+                        SignMeaning.of(Sign.RECORDS, Ink.TEXT, replica.subject()),
+                        Look.FRAME,
+                        "");
+        List<Reference> all = notes.content().options().references();
+        // An explanation takes the place of the sentence before it.
+        boolean isResult = all.stream().anyMatch(Reference::isResult);
+        for (Reference each : all) {
+            Range offsets = each.offsets();
+            boolean isHere =
+                    each.subjects().stream().allMatch(frame.meaning()::isAbout)
+                            && (replica.standsForPartition()
+                                    || each.subjects().stream()
+                                            .anyMatch(thing ->
+                                                    thing instanceof Subject.OfNode
+                                                            || thing instanceof Subject.OfReplica));
+            if (each.sign() == Sign.RECORDS
+                    && each.isResult() == isResult
+                    && offsets != null
+                    && isHere
+                    && offsets.size() < replica.cells().size()) {
+                notes.add(frame.over(offsets.from(), offsets.to()));
             }
         }
     }

@@ -3,6 +3,9 @@ package dev.vitrine.ui.stage.rule;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.log.Cell;
 import dev.vitrine.ui.log.LogRow;
 import dev.vitrine.ui.sign.Note;
@@ -46,6 +49,24 @@ public record SignRules(StageContent content, RecordContents contents) {
 
     public List<Note> ofClient(ClientView client) {
         return ask((rule, notes) -> rule.ofClient(client, notes));
+    }
+
+    /// What a text refers to and the lanes had no room for.
+    ///
+    /// @param drawn the elements of the lanes and cards
+    public List<Note> besideLanes(ClientView client, List<DrawnElement> drawn) {
+        Notes notes = new Notes(content, contents);
+        ObstacleRule.all(client, notes);
+        Subject subject = new Subject.OfClient(client.name());
+        return notes.all().stream()
+                .filter(Note::isNamed)
+                .filter(note ->
+                        drawn.stream()
+                                .noneMatch(each ->
+                                        each.value() instanceof SignMeaning other
+                                                && other.sign() == note.meaning().sign()
+                                                && other.isAbout(subject)))
+                .toList();
     }
 
     private List<Note> ask(BiConsumer<SignRule, Notes> question) {

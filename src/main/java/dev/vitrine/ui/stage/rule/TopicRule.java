@@ -53,7 +53,8 @@ final class TopicRule implements SignRule {
                     Sign.NOTHING_MOVED,
                     Ink.ACCENT,
                     say("empty: old records do not move here"),
-                    say("stays empty"));
+                    say("nothing moved"),
+                    say("empty"));
         }
     }
 

@@ -126,7 +126,7 @@ final class QuorumMembers {
             return;
         }
         long from = Math.max(0, end - CELLS);
-        Ink hue = Ink.hue(1);
+        Ink hue = Ink.hue(0);
         Tint tint = member.up() ? Tint.of(hue) : Tint.of(Ink.FAINT);
         long committed = Math.min(member.highWatermark(), member.logEndOffset());
         cells(canvas, x, y, from, from, committed, Shape.Look.SOLID, tint);
