@@ -75,6 +75,7 @@ final class TextsAreNotReadBackTest {
                     Map.entry("projection.snapshot.Denial", "Kafka's names in an ACL"),
                     Map.entry("projection.fold.RightsFold", "Kafka's names in an ACL"),
                     Map.entry("ui.model.RightsInspector", "the wildcard of an ACL"),
+                    Map.entry("ui.stage.content.Outlook", "whether a lesson names a setting"),
                     Map.entry("ui.log.CellNames", "the number at the end of a key"),
                     Map.entry("ui.stage.rule.CleanupRule", "the value of retention.ms"),
                     Map.entry("ui.stage.rule.ObstacleRule", "words, to shorten them"),

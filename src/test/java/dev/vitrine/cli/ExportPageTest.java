@@ -50,7 +50,7 @@ final class ExportPageTest {
                 "title": "Chapter MARKUP",
                 "steps": [
                   {
-                    "narrate": "The [shop](shop) asks a broker for MARKUP",
+                    "narrate": "The [shop](shop) asks a broker for the [kitchen](kitchen): MARKUP",
                     "ask": { "question": "Question MARKUP", "choices": [
                       { "answer": "No MARKUP", "rightIf": "logEnd(orders-0) != 3" },
                       { "answer": "Yes MARKUP", "rightIf": "logEnd(orders-0) == 3" }

@@ -13,7 +13,9 @@ import dev.vitrine.ui.theme.Tint;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /// The wires of the grid, and the routes of what travels on them. A producer's wire leads to a line
 /// that joins the rows of its topic. From there a record travels along its row.
@@ -37,6 +39,9 @@ public final class GridWires {
     private final GridScene scene;
     private final GridFrame frame;
     private final List<Writer> writers;
+
+    /// By the place of a replica. Each frame asks for the routes again.
+    private final Map<Box, OffsetWindow> windows = new HashMap<>();
 
     public GridWires(GridScene scene, GridFrame frame, List<Writer> writers) {
         this.scene = scene;
@@ -190,7 +195,10 @@ public final class GridWires {
         Box cells = frame.cells(row, broker);
         double x = cells.right() + INSET;
         if (row.isTall()) {
-            OffsetWindow window = new RowWindows(scene, frame.level()).of(row.partition(), cells);
+            OffsetWindow window =
+                    windows.computeIfAbsent(
+                            cells,
+                            _ -> new RowWindows(scene, frame.level()).of(row.partition(), cells));
             // It leaves from behind the last record.
             x = window.x(Math.clamp(row.partition().logEnd(), window.from() + 1, window.to()));
         }

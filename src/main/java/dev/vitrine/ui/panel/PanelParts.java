@@ -15,7 +15,7 @@ import java.util.Locale;
 
 /// Controls that several panels use. The setters are for FXML: `PanelParts.icon="CLOSE"`.
 public final class PanelParts {
-    private static final double CUT_BELOW = 760;
+    private static final double CUT_BELOW = 720;
 
     private PanelParts() {}
 

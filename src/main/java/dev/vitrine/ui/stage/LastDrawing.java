@@ -15,6 +15,9 @@ final class LastDrawing {
     /// How often texts are drawn again while requests move, in the pulse's time.
     private static final long READ_MS = 40;
 
+    /// The same in free play, where numbers change all the time.
+    private static final long FREE_READ_MS = 100;
+
     /// The same while more than a record a millisecond arrives. All logs change in each frame then,
     /// and the brokers need the processor.
     private static final long LOADED_READ_MS = 250;
@@ -81,7 +84,7 @@ final class LastDrawing {
         if (input.isStill() || age < 0 || seen == null || !now.isSeenAs(seen)) {
             return false;
         }
-        if (age < READ_MS || (!isLesson && isRecentUnderLoad(input))) {
+        if (age < READ_MS || (!isLesson && isRecent(input))) {
             return true;
         }
         if (!isLesson || !waysNow.equals(ways) || !input.snapshot().nodes().equals(nodes)) {
@@ -96,9 +99,10 @@ final class LastDrawing {
                 : age < DrawingKey.textsFreshMs(input);
     }
 
-    /// Whether a new layout should wait, also for records that have just been read.
-    boolean isRecentUnderLoad(DrawingInput input) {
-        return isUnderLoad && !input.isStill() && input.frameMs() - atFrameMs < LOADED_READ_MS;
+    /// Whether a new layout of free play should wait, also for records that have just been read.
+    boolean isRecent(DrawingInput input) {
+        return !input.isStill()
+                && input.frameMs() - atFrameMs < (isUnderLoad ? LOADED_READ_MS : FREE_READ_MS);
     }
 
     /// Whether it shows the same state, apart from requests.

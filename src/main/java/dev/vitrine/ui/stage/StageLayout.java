@@ -341,8 +341,7 @@ public final class StageLayout implements DrawingSource {
     private Drawing drawNow(DrawingInput input, TextMeasure measure) {
         drawnSnapshot = input.snapshot();
         isWaiting = contents.ask();
-        if (contents.version() != drawnContents
-                && (options.isLesson() || !last.isRecentUnderLoad(input))) {
+        if (contents.version() != drawnContents && (options.isLesson() || !last.isRecent(input))) {
             last.forget();
         }
         DrawingKey now = DrawingKey.of(input, chosen);
@@ -545,7 +544,21 @@ public final class StageLayout implements DrawingSource {
         GridFrame frame =
                 grid(scene, width, height, new GridStage.View(chosen, 0, List.of()), measure)
                         .frame();
-        return frame.scrolls() ? 0 : frame.level() == ZoomLevel.RECORDS ? 2 : 1;
+        // With less room a cell says less. Only records that a text refers to are worth smaller
+        // letters.
+        boolean needsRecords =
+                content.partitions().stream()
+                        .anyMatch(each ->
+                                content.references()
+                                        .anyMatch(it ->
+                                                it.offsets() != null
+                                                        && it.subjects()
+                                                                .contains(
+                                                                        new Subject.OfPartition(
+                                                                                each.id().topic(),
+                                                                                each.id()
+                                                                                        .partition()))));
+        return frame.scrolls() ? 0 : needsRecords && frame.level() == ZoomLevel.RECORDS ? 2 : 1;
     }
 
     private static Drawing empty(DrawingInput input, TextMeasure measure) {

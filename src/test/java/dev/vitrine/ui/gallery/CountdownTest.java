@@ -92,7 +92,8 @@ final class CountdownTest {
 
         assertThat(countdowns(2_000, false)).containsExactly("no copying: out of sync in 3 s");
         assertThat(countdowns(6_000, false)).containsExactly("no copying: out of sync any moment");
-        assertThat(countdowns(60_000, true)).containsExactly("no copying: out of sync after 5 s");
+        assertThat(countdowns(60_000, true))
+                .containsExactly("no copying: out of sync if this lasts 5 s");
     }
 
     @Test

@@ -64,8 +64,8 @@ class StageRateTest {
     @Test
     void whatIsReadWaitsForItsTimeAndNoLonger() {
         draw(HEALTHY, 0, 1_000);
-        assertThat(Stages.element(draw(KILLED, 0, 1_039), "broker-2").state()).isEqualTo("RUNNING");
-        assertThat(Stages.element(draw(KILLED, 0, 1_040), "broker-2").state()).isEqualTo("KILLED");
+        assertThat(Stages.element(draw(KILLED, 0, 1_099), "broker-2").state()).isEqualTo("RUNNING");
+        assertThat(Stages.element(draw(KILLED, 0, 1_100), "broker-2").state()).isEqualTo("KILLED");
     }
 
     @Test

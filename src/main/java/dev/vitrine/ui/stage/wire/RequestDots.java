@@ -68,6 +68,11 @@ public record RequestDots(Routes routes, StageContent content, Highlight highlig
 
     private void follow(
             Message message, DrawingInput input, List<Moving> moving, Map<Route, Message> waiting) {
+        long lastMs = Math.max(message.atMs(), message.endedAtMs());
+        if (message.outcome() != Outcome.WAITING && input.nowMs() - lastMs >= input.travelMs()) {
+            // Most requests of a snapshot are over, and a route takes time to find.
+            return;
+        }
         boolean reads = FETCHES.contains(RequestApi.of(message.api()));
         Route wire = routes.ofRequest(message);
         if (wire == null) {
