@@ -454,13 +454,26 @@ public final class VitrineWindow implements AutoCloseable {
         new FirstRun(lessons, sessions, layout, runFiles, bar, preferences, course::show)
                 .start(options);
         regions.addFrameWhenShown();
-        show(on);
-        follower.onTick();
+        windowStage()
+                .showEmptyFirst(
+                        on,
+                        () -> {
+                            startDrawing(on);
+                            follower.onTick();
+                        });
     }
 
     /// Shows the window without a cluster.
     void show(Stage on) {
-        new WindowStage(scene, preferences, lesson.lectureProperty()).show(on);
+        windowStage().show(on);
+        startDrawing(on);
+    }
+
+    private WindowStage windowStage() {
+        return new WindowStage(scene, preferences, lesson.lectureProperty());
+    }
+
+    private void startDrawing(Stage on) {
         if (layout.isShown()) {
             layout.view().focusText();
         } else {

@@ -4,6 +4,7 @@ import dev.vitrine.ui.common.ScaledRoot;
 import dev.vitrine.ui.common.ScreenFit;
 import dev.vitrine.ui.common.WindowPreferences;
 
+import javafx.animation.AnimationTimer;
 import javafx.beans.value.ObservableBooleanValue;
 import javafx.geometry.Dimension2D;
 import javafx.scene.Scene;
@@ -14,6 +15,31 @@ import javafx.stage.Stage;
 ///
 /// @param isLecture whether the window fills the screen for a lecture; that size is not stored
 record WindowStage(Scene scene, WindowPreferences preferences, ObservableBooleanValue isLecture) {
+    /// The renderer works beside the pulses. A few of them give it time to paint.
+    private static final int EMPTY_PULSES = 3;
+
+    /// A window is black until its first picture. The background alone is painted much sooner.
+    ///
+    /// @param then runs when the content becomes visible, unless the window has closed
+    void showEmptyFirst(Stage on, Runnable then) {
+        scene.getRoot().setVisible(false);
+        show(on);
+        new AnimationTimer() {
+            private int pulses;
+
+            @Override
+            public void handle(long now) {
+                if (++pulses > EMPTY_PULSES) {
+                    stop();
+                    scene.getRoot().setVisible(true);
+                    if (on.isShowing()) {
+                        then.run();
+                    }
+                }
+            }
+        }.start();
+    }
+
     void show(Stage on) {
         on.setTitle("Vitrine");
         on.getIcons().addAll(WindowIcon.all());

@@ -162,12 +162,15 @@ final class OpenWindow implements AutoCloseable {
     }
 
     static OpenWindow of(Supplier<WindowParts> create) {
-        return Fx.on(() -> {
-            WindowParts window = create.get();
-            Stage stage = new Stage();
-            window.open(stage);
-            return new OpenWindow(window, stage);
-        });
+        OpenWindow open =
+                Fx.on(() -> {
+                    WindowParts window = create.get();
+                    Stage stage = new Stage();
+                    window.open(stage);
+                    return new OpenWindow(window, stage);
+                });
+        Await.until("the content", () -> open.window.scene().getRoot().isVisible());
+        return open;
     }
 
     WindowParts window() {
