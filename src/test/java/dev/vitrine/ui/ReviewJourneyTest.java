@@ -112,7 +112,18 @@ final class ReviewJourneyTest {
         open.clickOn(() -> slider().localToScreen(12, slider().getHeight() / 2));
         Await.until("the beginning", () -> slider().getValue() < 0.1 && logEnd() == before);
         open.click("#step-moment");
-        Await.until("the middle", () -> slider().getValue() > 0.4 && !flow.ways().isEmpty());
+        Await.until("the middle", () -> slider().getValue() > 0.4);
+        // When the records travel depends on how long the cluster took for the step.
+        boolean travels = false;
+        for (int percent = 1; percent < 100 && !travels; percent++) {
+            double share = percent / 100.0;
+            travels =
+                    Fx.on(() -> {
+                        slider().adjustValue(share);
+                        return !flow.ways().isEmpty();
+                    });
+        }
+        assertThat(travels).as("records on their way at some place of the slider").isTrue();
     }
 
     @Test
