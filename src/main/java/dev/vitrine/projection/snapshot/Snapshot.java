@@ -723,15 +723,17 @@ public record Snapshot(
             TopicPartition id, long committed, long highWatermark, long lag, String memberId) {
         public static final long UNKNOWN = -1;
 
-        /// The same at an earlier moment, when the group had committed less.
-        public Lag withCommitted(long offset) {
-            return offset == committed
+        /// The same at an earlier moment, when the group had committed less or the log was shorter.
+        ///
+        /// @param end the high watermark of that moment
+        public Lag at(long offset, long end) {
+            return offset == committed && end == highWatermark
                     ? this
                     : new Lag(
                             id,
                             offset,
-                            highWatermark,
-                            offset == UNKNOWN ? UNKNOWN : Math.max(0, highWatermark - offset),
+                            end,
+                            offset == UNKNOWN ? UNKNOWN : Math.max(0, end - offset),
                             memberId);
         }
 

@@ -88,8 +88,8 @@ final class SnapshotTest extends EventsByHand {
     void lagAtAnEarlierCommitIsLarger() {
         Lag lag = new Lag(new TopicPartition("orders", 0), 8, 10, 2, "ann");
 
-        assertThat(lag.withCommitted(3).lag()).isEqualTo(7);
-        assertThat(lag.withCommitted(Lag.UNKNOWN).lag()).isEqualTo(Lag.UNKNOWN);
+        assertThat(lag.at(3, 10).lag()).isEqualTo(7);
+        assertThat(lag.at(Lag.UNKNOWN, 10).lag()).isEqualTo(Lag.UNKNOWN);
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.vitrine.event.Event;
 import dev.vitrine.event.Reason;
+import dev.vitrine.event.TopicPartition;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.projection.snapshot.Snapshot;
@@ -27,6 +28,8 @@ import dev.vitrine.ui.view.logs.StageRecords;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.EnumSet;
 import java.util.List;
@@ -67,9 +70,15 @@ final class TravellingRecordsTest {
 
         long half = 100 + RecordFlow.TRAVEL_MS / 2;
         Drawing sent = draw(after, half);
+        Drawing arriving = draw(after, 99 + RecordFlow.TRAVEL_MS);
         Drawing copied = draw(after, half + RecordFlow.TRAVEL_MS);
         Drawing answered = draw(after, half + 2 * RecordFlow.TRAVEL_MS);
 
+        DrawnElement way = Objects.requireNonNull(arriving.element("way-SEND-orders-0-3@1"));
+        assertThat(way.text()).isEqualTo("orders-0 2 to 2");
+        assertThat(way.bounds().right())
+                .isLessThanOrEqualTo(
+                        Objects.requireNonNull(arriving.element("broker-1")).bounds().x() + 1);
         assertThat(cell(sent)).isNull();
         String name = Objects.requireNonNull(cell(copied)).text();
         assertThat(name).isNotEmpty();
@@ -205,6 +214,42 @@ final class TravellingRecordsTest {
         script.answer("ann", 1, "Fetch", "NONE");
         stage.setContents(new CannedRecords().reads("kitchen", "ann", 3));
         stage.setOptions(new StageOptions(true, EnumSet.allOf(Term.class), List.of()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {2, 5})
+    void groupNeitherWaitsForNorCommitsRecordsOnTheirWay(long committed) {
+        TopicPartition id = new TopicPartition("orders", 0);
+        script.nodes(1);
+        script.topic("orders", List.of(List.of(1)));
+        script.producer("shop", "orders", Map.of("acks", "all"));
+        script.connect("shop", 1, "java");
+        script.group(
+                1,
+                "kitchen",
+                "classic",
+                "Stable",
+                1,
+                "range",
+                List.of(ClusterScript.member("ann", "orders", 0)));
+        script.grow("orders", 0, 2);
+        script.commit("kitchen", id, 2);
+        stage.setOptions(new StageOptions(true, EnumSet.allOf(Term.class), List.of()));
+        draw(script.snapshot(), 0);
+        script.ask("shop", 1, "Produce", "orders-0");
+        script.grow("orders", 0, 3);
+        script.commit("kitchen", id, committed);
+
+        draw(script.snapshot(), 100);
+        assertThat(List.of(lag().committed(), lag().lag())).containsExactly(2L, 0L);
+
+        draw(script.snapshot(), 100 + RecordFlow.TRAVEL_MS);
+        assertThat(List.of(lag().committed(), lag().lag()))
+                .containsExactly(committed, 5 - committed);
+    }
+
+    private Snapshot.Lag lag() {
+        return stage.drawnSnapshot().groups().getFirst().lags().getFirst();
     }
 
     private static long ticks(Drawing drawing) {

@@ -111,7 +111,10 @@ public record Exchange(ClientView producer, Kind kind, Attempt attempt, int held
                                             Sign.BARRIER,
                                             Sign.STATE,
                                             Sign.OVERTAKEN));
-            if (isShown && !isStopped && !isOver) {
+            // The answer comes when the records have arrived in the picture.
+            boolean isEarly =
+                    each.result() == Delivery.Result.STORED && content.isOnItsWay(producer.name());
+            if (isShown && !isStopped && !isOver && !isEarly) {
                 all.add(new Exchange(producer, kind(each.result()), each, 0));
             }
         }
@@ -254,15 +257,20 @@ public record Exchange(ClientView producer, Kind kind, Attempt attempt, int held
                 && (isRepeat() || !kind.stopsAnswer());
     }
 
+    /// Whether several requests are held, each with one batch.
+    public boolean holdsBatches(StageOptions options) {
+        return kind == Kind.REQUEST_HELD
+                && held > 1
+                && partitions().size() == 1
+                && options.explains(Term.BATCH);
+    }
+
     /// What the barrier does; empty for none.
     public String barrier(StageOptions options) {
         return switch (kind) {
             case CUT -> say("no connection");
             case WRONG_ADDRESS -> say("wrong address: nobody listens");
-            case REQUEST_HELD ->
-                    held > 1 && partitions().size() == 1 && options.explains(Term.BATCH)
-                            ? say("%s batches held", held)
-                            : say("held");
+            case REQUEST_HELD -> holdsBatches(options) ? say("%s batches held", held) : say("held");
             case THROTTLED -> say("must wait %s", Durations.of(pauseMs));
             case REQUEST_LOST -> say("never arrived");
             case UNANSWERED -> say("no answer");

@@ -273,9 +273,20 @@ public final class RecordFlow {
                 readAtMs = read == null ? readAtMs : Math.max(readAtMs, read.lastAtMs());
             }
             for (Lag lag : group.lags()) {
-                its.computeIfAbsent(lag.id(), _ -> new Track()).set(lag.committed(), readAtMs);
+                // A group may commit records before it has processed them, but not before they are
+                // stored.
+                Track stored = highWatermark(now, lag.id());
+                long storedAtMs = stored == null ? atMs : stored.whenReached(lag.committed(), atMs);
+                its.computeIfAbsent(lag.id(), _ -> new Track())
+                        .set(lag.committed(), Math.max(readAtMs, storedAtMs));
             }
         }
+    }
+
+    /// That of the leader; null without one.
+    private @Nullable Track highWatermark(Snapshot now, TopicPartition id) {
+        PartitionView partition = now.partition(id.topic(), id.partition());
+        return partition == null ? null : highWatermarks.get(new Replica(id, partition.leader()));
     }
 
     private void takeLogs(PartitionView partition, long atMs) {
@@ -518,7 +529,8 @@ public final class RecordFlow {
                         .toList();
         List<ClientView> clients =
                 now.clients().stream().map(client -> show(client, frameMs)).toList();
-        List<GroupView> groups = now.groups().stream().map(group -> show(group, frameMs)).toList();
+        List<GroupView> groups =
+                now.groups().stream().map(group -> show(now, group, frameMs)).toList();
         return now.with(topics, clients, groups);
     }
 
@@ -553,13 +565,18 @@ public final class RecordFlow {
         return client.withTotals(produced, totals);
     }
 
-    private GroupView show(GroupView group, long frameMs) {
+    private GroupView show(Snapshot now, GroupView group, long frameMs) {
         Map<TopicPartition, Track> its = committed.getOrDefault(group.name(), Map.of());
         return group.withLags(
                 group.lags().stream()
                         .map(lag -> {
                             Track track = its.get(lag.id());
-                            return track == null ? lag : lag.withCommitted(track.at(frameMs));
+                            Track end = highWatermark(now, lag.id());
+                            return track == null
+                                    ? lag
+                                    : lag.at(
+                                            track.at(frameMs),
+                                            end == null ? lag.highWatermark() : end.at(frameMs));
                         })
                         .toList());
     }

@@ -82,21 +82,39 @@ public record RecordDots(
             if (!routes.hasNamedCells()) {
                 box = dot(drawing, way, at);
             } else if (way.kind() == Kind.ANSWER) {
-                box = drawing.pill(at.x(), at.y(), say("stored"), Ink.GOOD_TEXT, true);
+                box =
+                        drawing.pill(
+                                centre(way, at, drawing.pillWidth(say("stored"))),
+                                at.y(),
+                                say("stored"),
+                                Ink.GOOD_TEXT,
+                                true);
             } else if (way.kind() == Kind.COPY && lane(way) == null) {
                 box = copies(drawing, input.palette(), way, share, elements);
             } else {
                 RecordStrip strip = RecordStrip.of(drawing, names(way), count(way), STRIP_MAX);
-                double left = at.x() - strip.width() / 2;
+                double left = centre(way, at, strip.width()) - strip.width() / 2;
                 int hue = content.hue(way.id());
                 box = strip.draw(drawing, input.palette(), left, at.y(), hue, true);
                 if (way.kind() == Kind.SEND && isOneBatch(way)) {
                     double y = box.bottom() + DrawingBuilder.PILL_HEIGHT;
-                    drawing.pill(at.x(), y, say("one request"), Ink.hueText(hue), false);
+                    drawing.pill(box.centreX(), y, say("one request"), Ink.hueText(hue), false);
                 }
             }
             describe(drawing, way, box == null ? dot(drawing, way, at) : box);
         }
+    }
+
+    /// Keeps what travels between the ends of its way, so that it covers no card and no cell.
+    private double centre(Way way, Point at, double width) {
+        Point from = at(way, 0);
+        Point to = at(way, 1);
+        if (from == null || to == null || content.isNarrow()) {
+            return at.x();
+        }
+        double middle = (from.x() + to.x()) / 2;
+        double reach = Math.max(0, Math.abs(to.x() - from.x()) - width) / 2;
+        return Math.clamp(at.x(), middle - reach, middle + reach);
     }
 
     private static long count(Way way) {
@@ -243,7 +261,7 @@ public record RecordDots(
                                 + way.node()
                                 + reader,
                         DrawnElement.Role.MESSAGE,
-                        way.kind().name(),
+                        isAnswer ? say("stored") : records,
                         isAnswer ? "" : records,
                         isAnswer ? say("The answer of broker %s", way.node()) : records,
                         box));
