@@ -366,7 +366,7 @@ public final class Player implements AutoCloseable {
                     audience);
         }
         Step begun = step.withValues(observer.facts());
-        refer(begun, begun, false, audience);
+        refer(begun, begun, Set.of(Sign.PIN, Sign.RECORDS), audience);
         if (!begun.narration().isEmpty()) {
             audience.onNarration(begun.narration());
         }
@@ -424,7 +424,7 @@ public final class Player implements AutoCloseable {
                         && results.stream()
                                 .allMatch(each ->
                                         each.holds() || !step.expectations().contains(each.fact()));
-        refer(begun, ended, areTrue, audience);
+        refer(begun, ended, areTrue ? Set.of() : Set.of(Sign.PIN), audience);
         if (repairs.hasGivenUp()) {
             // The explanation would describe something that has not happened.
             audience.onExplanation(say(repairs.whyGivenUp()));
@@ -436,14 +436,18 @@ public final class Player implements AutoCloseable {
 
     /// Each text has the values of the moment at which the student gets it.
     ///
-    /// @param hasPins whether the facts of the step hold, so that its own words may be on the stage
-    private static void refer(Step begun, Step ended, boolean hasPins, Audience audience) {
+    /// @param withheld signs of the explanation that stay off the stage. Pins need the facts of the
+    ///   step, and an early frame at records would give the result away
+    private static void refer(Step begun, Step ended, Set<Sign> withheld, Audience audience) {
         List<Reference> references =
                 Stream.concat(
                                 begun.guidance().references().stream()
                                         .filter(each -> !each.isResult()),
                                 ended.guidance().references().stream().filter(Reference::isResult))
-                        .filter(each -> each.sign() != Sign.PIN || (hasPins && each.isResult()))
+                        .filter(each ->
+                                each.isResult()
+                                        ? each.sign() == null || !withheld.contains(each.sign())
+                                        : each.sign() != Sign.PIN)
                         .toList();
         if (!references.isEmpty()) {
             audience.onReferences(references);

@@ -53,7 +53,10 @@ final class LatestCause {
             return;
         }
         news = newest;
-        if (newest.seq() >= newsFrom) {
+        if (newest.kind() == News.Kind.REBALANCE && !isFree) {
+            // Each consumer that a step starts or stops causes one. The step says so if it matters.
+            forget();
+        } else if (newest.seq() >= newsFrom) {
             shownAtMs = frameMs;
         }
     }
