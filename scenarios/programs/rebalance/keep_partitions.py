@@ -29,7 +29,7 @@ consumer = Consumer({
     "partition.assignment.strategy": "cooperative-sticky",  # stage: gave-up: cooperative
 })
 # Start the program twice. The two functions print what moves.
-consumer.subscribe(["orders"], on_assign=got, on_revoke=gave_up)  # stage: readers: dan
+consumer.subscribe(["orders"], on_assign=got, on_revoke=gave_up)  # stage: readers: Dan
 # hide
 try:
     # show

@@ -79,6 +79,9 @@ final class TextsAreNotReadBackTest {
                     Map.entry("projection.fold.RightsFold", "Kafka's names in an ACL"),
                     Map.entry("ui.model.RightsInspector", "the wildcard of an ACL"),
                     Map.entry("ui.stage.content.Outlook", "whether a lesson names a setting"),
+                    Map.entry(
+                            "ui.stage.content.BrokerNeeds", "whether a lesson speaks of replicas"),
+                    Map.entry("ui.stage.MovingShapes", "the numbers in a label, to move it"),
                     Map.entry("ui.log.CellNames", "the number at the end of a key"),
                     Map.entry("ui.stage.rule.CleanupRule", "the value of retention.ms"),
                     Map.entry("ui.stage.rule.ObstacleRule", "words, to shorten them"),
@@ -107,7 +110,7 @@ final class TextsAreNotReadBackTest {
                             "a producer's rate, to shorten its unit"),
                     Map.entry("ui.stage.client.AwaitedCopies", "the value of acks"),
                     Map.entry(
-                            "ui.stage.client.ProducerNote",
+                            "ui.stage.content.PartitionPicks",
                             "the values of settings that are numbers"),
                     Map.entry(
                             "ui.stage.row.SizeRuler", "the values of cleanup.policy and of sizes"),

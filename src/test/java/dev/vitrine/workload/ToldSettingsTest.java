@@ -74,7 +74,7 @@ final class ToldSettingsTest {
                     // The questions before are about other clients, or before the setting is used.
                     entry("acks-zero till acks", "1.3"),
                     entry("batching branch compression.type", "2.1"),
-                    entry("rebalance dan partition.assignment.strategy", "1.3"),
+                    entry("rebalance Dan partition.assignment.strategy", "1.3"),
                     entry("share-group cook1 share.acknowledgement.mode", "1.4"),
                     entry("share-group cook2 share.acknowledgement.mode", "1.4"),
                     entry("share-group cook3 share.acknowledgement.mode", "1.4"),

@@ -37,12 +37,17 @@ public record Grid(
 
     static final double RADIUS = 12;
 
+    private static final double TITLE_Y = 19;
     private static final double RACK_AIR = 3;
     private static final Tint RACK = Tint.mix(Ink.FAINT, 0.26, Ink.STAGE);
 
     public void draw() {
         racks();
-        frame.brokers().forEach(this::column);
+        if (scene.joinsBrokers()) {
+            sharedColumn();
+        } else {
+            frame.brokers().forEach(this::column);
+        }
         new RowLabels(this).draw();
         ReplicaCells cells = new ReplicaCells(this);
         for (NodeView node : frame.brokers()) {
@@ -54,6 +59,30 @@ public record Grid(
     /// The background of a broker's column.
     public static Tint ground(NodeView node) {
         return Tint.of(node.isUp() ? Ink.CARD : Ink.DEAD_CARD);
+    }
+
+    private void sharedColumn() {
+        Box column = frame.allBrokers();
+        Tint on = Tint.of(Ink.CARD);
+        below.add(
+                new Shape.Plate(column, RADIUS, on, Tint.of(Ink.CARD_BORDER), 1, Shape.Dash.SOLID));
+        Box inner = GridFrame.inner(column);
+        String title = say("%s brokers", frame.brokers().size());
+        double y = column.y() + TITLE_Y;
+        double x =
+                above.label(
+                                inner.x(),
+                                y,
+                                above.fit(title, inner.width(), TextStyle.TITLE),
+                                TextStyle.TITLE,
+                                Ink.TEXT,
+                                on)
+                        + RADIUS;
+        String hint = say("copies are not shown");
+        if (frame.rows().stream().anyMatch(row -> row.partition().replicas().size() > 1)
+                && x + above.width(hint, TextStyle.BODY) <= inner.right()) {
+            above.label(x, y, hint, TextStyle.BODY, Ink.MUTED, on);
+        }
     }
 
     private void column(NodeView node) {

@@ -46,7 +46,7 @@ public final class GridFrame {
 
     private static final double PHONE_LABEL_MIN = 24;
     private static final double PHONE_GROUP = 80;
-    private static final double PHONE_ROW = 58;
+    private static final double PHONE_ROW = 84;
 
     private static final double LABEL_SHARE_MAX = 0.16;
     private static final double GROUP_MIN = 116;
@@ -118,7 +118,7 @@ public final class GridFrame {
                         .sorted(Comparator.comparingInt(node -> racks.indexOf(rack(node))))
                         .toList();
         this.labelWidth = labelWidth(measure);
-        double spare = area.width() - labelWidth - brokers.size() * (BROKER_GOOD + GAP);
+        double spare = area.width() - labelWidth - brokerColumns() * (BROKER_GOOD + GAP);
         this.columnsMax = Math.clamp((long) (spare / (GROUP_MIN + GAP)), 1, GROUP_COLUMNS_MAX);
         boolean lacksColumns = scene.readers().size() > Math.min(columnsMax, scene.readersAhead());
         this.spans =
@@ -169,7 +169,7 @@ public final class GridFrame {
 
     /// Empty if racks are not shown.
     String rack(NodeView node) {
-        return scene.explains(Term.RACK) ? node.rack() : "";
+        return scene.explains(Term.RACK) && !scene.joinsBrokers() ? node.rack() : "";
     }
 
     private double labelWidth(TextMeasure measure) {
@@ -194,6 +194,10 @@ public final class GridFrame {
         return isCompact() ? GAP : BUS + 2 * GAP;
     }
 
+    private int brokerColumns() {
+        return scene.joinsBrokers() ? 1 : brokers.size();
+    }
+
     private int groupColumns() {
         return Math.max(spans.columns(), Math.min(columnsMax, scene.readersAhead()));
     }
@@ -205,7 +209,7 @@ public final class GridFrame {
         }
         Needs needs = Needs.of(level);
         double forBrokers =
-                brokers.size()
+                brokerColumns()
                         * ((isTall() ? needs.broker : BROKER_WITH_WORDS)
                                 + (isTall() ? 3 : 1) * GAP);
         double left = (area.width() - labelWidth - forBrokers) / Math.max(1, groupColumns());
@@ -220,8 +224,8 @@ public final class GridFrame {
 
     private double brokerWidth() {
         long racks = brokers.stream().map(this::rack).distinct().count();
-        double gaps = (brokers.size() - 1 + (hasRacks() ? racks : 0)) * GAP;
-        return Math.floor((area.width() - labelWidth - groupsWidth() - gaps) / brokers.size());
+        double gaps = (brokerColumns() - 1 + (hasRacks() ? racks : 0)) * GAP;
+        return Math.floor((area.width() - labelWidth - groupsWidth() - gaps) / brokerColumns());
     }
 
     // ---- heights -------------------------------------------------------------------------------
@@ -345,7 +349,7 @@ public final class GridFrame {
             boolean beginsRack = i > 0 && !rack(brokers.get(i)).equals(rack(brokers.get(i - 1)));
             x += beginsRack ? GAP : 0;
             columns.put(brokers.get(i).id(), new Box(x, top(), width, area.bottom() - top()));
-            x += width + GAP;
+            x += scene.joinsBrokers() ? 0 : width + GAP;
         }
     }
 
@@ -358,7 +362,7 @@ public final class GridFrame {
                 y += i == first ? 0 : before(topics.size());
                 topics.add(new TopicPlace(line.topic(), y - FOOT / 2, new ArrayList<>()));
             }
-            GridRow row = new GridRow(line.partitions(), y, pitch, isTall());
+            GridRow row = new GridRow(line.partitions(), y, pitch, isTall(), scene.joinsBrokers());
             topics.getLast().rows.add(row);
             line.partitions().forEach(partition -> rows.put(partition.id(), row));
             y += pitch;

@@ -6,13 +6,20 @@ import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.TextStyle;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /// The lines of one row. A tall row has, from top to bottom: the lane of the producers, words, the
 /// cells, a second line of words if there is room, and the lane of the readers. A low row has only
 /// its cells, and both lanes run through their middle.
 ///
 /// @param partitions one, unless the row is folded
-public record GridRow(List<PartitionView> partitions, double top, double height, boolean isTall) {
+/// @param hasReaderMarks whether a line for the marks of readers is worth lower cells
+public record GridRow(
+        List<PartitionView> partitions,
+        double top,
+        double height,
+        boolean isTall,
+        boolean hasReaderMarks) {
 
     static final double TALL_MIN = 48;
 
@@ -40,7 +47,7 @@ public record GridRow(List<PartitionView> partitions, double top, double height,
     }
 
     boolean hasThirdLine() {
-        return isTall && height >= THIRD_LINE_FROM;
+        return isTall && height >= THIRD_LINE_FROM - (hasReaderMarks ? LINE : 0);
     }
 
     /// The height of a tall row without its cells.
@@ -85,6 +92,11 @@ public record GridRow(List<PartitionView> partitions, double top, double height,
     /// The line below the cells, if the row has one.
     Box secondLine(Box column) {
         return new Box(column.x(), cellTop() + cellHeight() + 1, column.width(), LINE);
+    }
+
+    /// The line below the cells of a low row. Only a phone's rows have one.
+    Stream<Box> lineBelow(Box column) {
+        return Stream.of(secondLine(column)).filter(line -> !isTall && line.bottom() <= bottom());
     }
 
     /// The lines for words at records, the best first.

@@ -29,6 +29,9 @@ public interface GridScene {
 
     List<NodeView> brokers();
 
+    /// Whether all brokers share one column, which has only the leaders' logs.
+    boolean joinsBrokers();
+
     /// In the order of their rows.
     List<TopicView> topics();
 
@@ -44,8 +47,8 @@ public interface GridScene {
     /// The same for the values of the chapter.
     double valueWidth();
 
-    /// How many records the fullest partition of a topic will have; 0 if that is unknown.
-    long expectedRecords(String topic);
+    /// How many records the fullest partition will have; 0 if that is unknown.
+    long expectedRecords();
 
     /// Marks the places of a leader's log that a question offers as answers.
     void offerAnswers(LogDrawing log, TakenPlaces taken);
@@ -96,8 +99,12 @@ public interface GridScene {
     /// @param signs what its cell shows
     DrawnElement element(NodeView node, PartitionView partition, Signs signs, Box box);
 
-    /// Whether a broker is assigned a replica, or still has its log.
-    static boolean holds(int node, PartitionView partition) {
+    /// Whether a broker's replica is drawn: it is assigned one, or still has its log.
+    default boolean shows(int node, PartitionView partition) {
+        if (joinsBrokers()) {
+            return node
+                    == (partition.isOffline() ? partition.preferredLeader() : partition.leader());
+        }
         return partition.replicas().contains(node) || partition.log(node) != null;
     }
 }

@@ -251,7 +251,10 @@ public final class GridWires {
     /// From a leader to a follower, below the cells; null if the row is not in view.
     public @Nullable Route copied(int leader, int follower, TopicPartition id) {
         GridRow row = frame.row(id);
-        if (row == null || !frame.hasColumn(leader) || !frame.hasColumn(follower)) {
+        if (row == null
+                || !frame.hasColumn(leader)
+                || !frame.hasColumn(follower)
+                || scene.joinsBrokers()) {
             return null;
         }
         double y = row.laneOut();

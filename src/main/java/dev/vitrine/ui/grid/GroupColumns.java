@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Draws the groups. A member's card covers the rows that it owns, so a rebalance moves the edges
 /// of the cards. Consumers without a partition stand at the foot of their group.
@@ -219,7 +220,9 @@ final class GroupColumns {
 
     private List<Place> freeLines(GridRow row, Box inner, Tint on) {
         if (!row.isTall()) {
-            return List.of(Place.leftIn(beforeLag(row.cells(inner)), on));
+            return Stream.concat(row.lineBelow(inner), Stream.of(beforeLag(row.cells(inner))))
+                    .map(line -> Place.leftIn(line, on))
+                    .toList();
         }
         Place words = Place.leftIn(row.words(inner), on);
         return row.hasSecondLine()

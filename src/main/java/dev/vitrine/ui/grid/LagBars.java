@@ -157,7 +157,10 @@ final class LagBars {
             grid.placer()
                     .add(
                             committed.longest(),
-                            List.of(Place.rightIn(left, on), Place.leftIn(below, on)));
+                            List.of(
+                                    Place.rightIn(left, on),
+                                    Place.leftIn(
+                                            row.lineBelow(words).findFirst().orElse(below), on)));
         }
     }
 

@@ -78,11 +78,13 @@ final class ReplicaCells {
     void draw(GridRow row, NodeView node) {
         Box cells = frame.cells(row, node.id());
         if (row.isFolded()) {
-            folded(row, node, cells);
+            if (!scene.joinsBrokers()) {
+                folded(row, node, cells);
+            }
             return;
         }
         PartitionView partition = row.partition();
-        if (!GridScene.holds(node.id(), partition)) {
+        if (!scene.shows(node.id(), partition)) {
             return;
         }
         TopicPartition id = partition.id();
@@ -172,7 +174,13 @@ final class ReplicaCells {
                 partition.replicas().size() == 1
                         ? List.of(row.words(cells), row.secondLine(frame.labels()))
                         : List.of(row.words(cells));
-        List<Note> notes = scene.notes(node, partition, drawn == null ? null : drawn.row(), shown);
+        List<Note> notes =
+                new ArrayList<>(
+                        scene.notes(node, partition, drawn == null ? null : drawn.row(), shown));
+        // Where other words take a part of the only line, those records would seem unread.
+        if (!row.hasThirdLine() && notes.stream().anyMatch(ReplicaCells::isWordOfLog)) {
+            notes.removeIf(note -> note.meaning().sign() == Sign.READ);
+        }
         // The word for the leader gives way only to what a text says of the records below it.
         boolean isLineNeeded =
                 !row.hasThirdLine()
@@ -184,7 +192,13 @@ final class ReplicaCells {
             if (drawn == null) {
                 placer.add(note, List.of(Place.leftIn(names.getFirst(), on)));
             } else {
-                new LogSite(drawn, names, row.lines(cells), Map.of())
+                new LogSite(
+                                drawn,
+                                names,
+                                note.meaning().sign() == Sign.READ && scene.joinsBrokers()
+                                        ? List.of(row.words(cells))
+                                        : row.lines(cells),
+                                Map.of())
                         .add(
                                 placer,
                                 note.named(note.isNamed() || note.meaning().sign() == Sign.LEADER));
@@ -193,6 +207,11 @@ final class ReplicaCells {
         if (log != null && partition.leader() == node.id() && !row.hasSecondLine()) {
             lastOffset(log, window, row.words(cells), on);
         }
+    }
+
+    private static boolean isWordOfLog(Note note) {
+        return !note.forms().getFirst().isEmpty()
+                && !(note.at() instanceof Anchor.Cells at && !at.group().isEmpty());
     }
 
     private static boolean isAtFirstCells(Note note, OffsetWindow window, Box cells) {

@@ -17,6 +17,7 @@ import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Writes the names at the left of the rows. A tall row has the whole name of its partition, and a
 /// low row has its number below the name of the topic.
@@ -110,7 +111,12 @@ record RowLabels(Grid grid) {
                 grid.placer().add(note, List.of(Place.rightIn(line, ON), Place.rightIn(above, ON)));
                 line = new Box(line.x(), line.bottom(), line.width(), LINE);
             } else {
-                grid.placer().add(note, List.of(Place.leftIn(line, ON)));
+                grid.placer()
+                        .add(
+                                note,
+                                Stream.concat(row.lineBelow(cells), Stream.of(line))
+                                        .map(it -> Place.leftIn(it, ON))
+                                        .toList());
             }
         }
         if (grid.scene().isExplored()) {

@@ -20,6 +20,9 @@ record RowWindows(GridScene scene, ZoomLevel level) {
     private static final int NAMED_MIN = 3;
     private static final double SQUARE_PITCH = 16;
 
+    /// With so many places, whole keys matter more than further places.
+    private static final int PLACES_BEFORE_KEYS = 8;
+
     /// For duplicates and markers, which the lesson file does not count.
     private static final int SPARE_PLACES = 2;
 
@@ -28,8 +31,8 @@ record RowWindows(GridScene scene, ZoomLevel level) {
         Range named = scene.namedOffsets(partition.id());
         double width = cells.width() + Detail.NAMED.gap();
         // Long keys and values take the places that no record will need.
-        long places = Math.max(NAMED_MIN, scene.expectedRecords(partition.id().topic()));
-        double most = Math.min(WIDE_PITCH, width / places);
+        long places = Math.max(NAMED_MIN, scene.expectedRecords());
+        double most = Math.min(WIDE_PITCH, width / Math.min(places, PLACES_BEFORE_KEYS));
         double forValues = scene.valueWidth() + KEY_AIR;
         boolean valuesFit = forValues <= Math.min(most, width / (places + SPARE_PLACES));
         double wanted =

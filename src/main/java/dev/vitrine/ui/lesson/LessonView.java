@@ -72,7 +72,8 @@ public final class LessonView extends BorderPane {
 
     private static final double ENDING_SHARE = 0.5;
     private static final double CODE_SHARE = 0.62;
-    private static final double CHALLENGE_SHARE = 0.38;
+    private static final double CHALLENGE_SHARE = 0.335;
+    private static final double DIAGNOSIS_SHARE = 0.38;
 
     /// Height of the smallest letters of a drawing.
     private static final double SMALLEST_DRAWN =
@@ -283,7 +284,7 @@ public final class LessonView extends BorderPane {
     private double stripShare() {
         Lesson lesson = model.lessonProperty().get();
         if (lesson != null && lesson.diagnosis() != null) {
-            return CHALLENGE_SHARE;
+            return DIAGNOSIS_SHARE;
         }
         int chapter = model.chapterProperty().get();
         boolean hasOutput =

@@ -44,6 +44,28 @@ public record Callout(DrawingBuilder drawing, TakenPlaces taken, Box area) {
                 ink);
     }
 
+    /// Draws the pill above or below some records, or else after them.
+    public Box drawAtRecords(Box thing, String text, Ink ink) {
+        double width = drawing.pillWidth(text);
+        Box place = place(thing, width, false);
+        // A long line would cross the offsets and ticks of the records.
+        Box beside = new Box(thing.right() + 2 * EDGE, thing.centreY() - HEIGHT / 2, width, HEIGHT);
+        if (!place.inset(-HEIGHT).overlaps(thing)
+                && area.contains(beside)
+                && taken.isFree(beside.inset(-STEP))) {
+            drawing.add(
+                    new Shape.Line(
+                            thing.right(),
+                            thing.centreY(),
+                            beside.x(),
+                            thing.centreY(),
+                            2,
+                            Tint.of(ink)));
+            return drawing.pill(beside.centreX(), beside.centreY(), text, ink, true);
+        }
+        return draw(thing, place, text, ink);
+    }
+
     /// Draws the pill only if it covers no text.
     public Optional<Box> drawIfFree(Box thing, String text, Ink ink) {
         return Optional.of(place(thing, drawing.pillWidth(text), false))
@@ -73,6 +95,15 @@ public record Callout(DrawingBuilder drawing, TakenPlaces taken, Box area) {
     }
 
     private Box place(Box thing, double width, boolean mayLieInside) {
+        // A card of one line has room only beside its name.
+        if (mayLieInside && thing.height() < 3 * HEIGHT) {
+            for (double x = thing.x() + EDGE; x + width + EDGE <= thing.right(); x += STEP) {
+                Box place = new Box(x, thing.centreY() - HEIGHT / 2, width, HEIGHT);
+                if (taken.isFree(place.inset(-STEP))) {
+                    return place;
+                }
+            }
+        }
         double shift = Math.max(0, Math.abs(width - thing.width()) / 2 - EDGE);
         Box best = new Box(thing.centreX() - width / 2, thing.y() - HEIGHT / 2, width, HEIGHT);
         double least = Double.MAX_VALUE;

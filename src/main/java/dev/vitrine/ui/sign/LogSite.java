@@ -47,23 +47,44 @@ public record LogSite(LogDrawing log, List<Box> names, List<Box> lines, Map<Stri
                         cells);
             }
             case Anchor.Truncated(Range offsets) -> truncated(placer, note, offsets);
-            case Anchor.Gap(long offset) -> {
-                LogTrack track = log.track();
-                double x = track.window().edge(offset);
-                track.drawing()
-                        .add(
-                                new Shape.Line(
-                                        x,
-                                        track.box().y(),
-                                        x,
-                                        track.box().bottom() + GAP * 2,
-                                        Detail.NAMED.gap(),
-                                        Tint.of(note.meaning().ink())));
-                placer.add(
-                        note,
-                        lines.stream().map(line -> Place.around(x, line, track.on())).toList());
-            }
+            case Anchor.Gap(long offset) -> atGap(placer, note, offset);
         }
+    }
+
+    /// A line between two records, with the words above or below it.
+    private void atGap(Placer placer, Note note, long offset) {
+        LogTrack track = log.track();
+        OffsetWindow window = track.window();
+        if (offset < window.from() || offset > window.to()) {
+            placer.add(note, in(lines, offset < window.from() ? 0 : track.box().right()));
+            return;
+        }
+        double x = window.edge(offset);
+        Box cells = track.box();
+        boolean hasLineBelow =
+                lines.stream().anyMatch(line -> cells.bottom() + 2 * GAP <= line.y());
+        track.drawing()
+                .add(
+                        new Shape.Line(
+                                x,
+                                cells.y(),
+                                x,
+                                cells.bottom() + (hasLineBelow ? 2 * GAP : 0),
+                                Detail.NAMED.gap(),
+                                Tint.of(note.meaning().ink())));
+        List<Place> places = new ArrayList<>();
+        if (offset >= log.row().end()) {
+            places.addAll(after());
+        }
+        for (Box line : lines) {
+            places.add(
+                    Place.around(
+                            Math.max(line.x() + 2 * GAP, Math.min(x, line.right() - 2 * GAP)),
+                            line,
+                            track.on()));
+        }
+        places.addAll(in(lines, x));
+        placer.add(note, places);
     }
 
     private void atCells(Placer placer, Note note, Range offsets, Box cells, String group) {
@@ -105,7 +126,16 @@ public record LogSite(LogDrawing log, List<Box> names, List<Box> lines, Map<Stri
                 places.addAll(after());
             }
         }
-        Stream.concat(Stream.ofNullable(groups.get(group)), lines.stream())
+        Box own = groups.get(group);
+        if (own != null && note.meaning().sign() == Sign.MISSED) {
+            // The records after the deleted ones need the line for their ticks.
+            places.add(
+                    Place.around(
+                            cells.centreX(),
+                            new Box(own.x(), own.y(), cells.right() - own.x(), own.height()),
+                            track.on()));
+        }
+        Stream.concat(Stream.ofNullable(own), lines.stream())
                 .forEach(line -> places.add(Place.around(cells.centreX(), line, track.on())));
         if ((isValue || note.look() == Note.Look.BAR)
                 && note.isNamed()

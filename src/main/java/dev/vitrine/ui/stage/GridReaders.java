@@ -358,6 +358,18 @@ record GridReaders(
                                                 other.meaning().sign() == note.meaning().sign()))
                         .toList()
                         .forEach(own::add);
+        GroupView group = client.group();
+        if (group != null
+                && client.member() != null
+                && group.past().resets().refused() > 0
+                && options().refersTo(Sign.RESET_REFUSED, new Subject.OfGroup(group.name()))) {
+            own.add(
+                    Note.of(
+                            "blocks-reset-" + client.name(),
+                            Look.PILL,
+                            SignMeaning.of(Sign.RESET_REFUSED, Ink.DANGER_TEXT, about.getFirst()),
+                            say("still a member")));
+        }
         Ink ink = ClientColours.ink(client);
         for (Pipeline pipeline : content.pipelines()) {
             if (pipeline.reader().name().equals(client.name())) {
@@ -631,7 +643,8 @@ record GridReaders(
                             Look.STRONG,
                             new SignMeaning(Sign.READ, about, null, ink)
                                     .at(0, readings.reader().passed()),
-                            "✓ " + say("has read %s", grouped(read)),
+                            // Earlier owners count too.
+                            "✓ " + say("%s read in all", grouped(read)),
                             "✓"));
         }
         return all.stream().filter(Note::isNamed).toList();

@@ -85,7 +85,8 @@ record GridRoles(Replication replication) {
                 : List.of(isr);
     }
 
-    List<Note> of(NodeView node) {
+    /// @param hasCells whether the replica's records are shown
+    List<Note> of(NodeView node, boolean hasCells) {
         PartitionView partition = replication.partition();
         StageOptions options = content().options();
         Subject replica = replication.replica(node.id());
@@ -94,7 +95,7 @@ record GridRoles(Replication replication) {
         List<Note> ifNamed = new ArrayList<>();
         if (partition.leader() == node.id()) {
             Ink hue = node.isUp() ? Ink.hueText(content().hue(partition.id())) : Ink.DEAD_TEXT;
-            if (options.explains(Term.LEADER)) {
+            if (!content().joinsBrokers() && options.explains(Term.LEADER)) {
                 // The only broker of a lesson leads everything.
                 (content().isFocused() && content().brokers().size() == 1 ? ifNamed : always)
                         .add(
@@ -107,20 +108,24 @@ record GridRoles(Replication replication) {
             String high = grouped(partition.highWatermark());
             ifNamed.add(
                     note(
-                            "line-high-watermark" + at,
-                            Look.STRONG,
-                            SignMeaning.of(Sign.HIGH_WATERMARK, Ink.TEXT, replica),
-                            say("high watermark %s", high),
-                            say("end %s", high)));
+                                    "line-high-watermark" + at,
+                                    Look.STRONG,
+                                    SignMeaning.of(Sign.HIGH_WATERMARK, Ink.TEXT, replica),
+                                    say("high watermark %s", high),
+                                    say(hasCells ? "watermark %s" : "end %s", high))
+                            .before(partition.highWatermark()));
             ReplicaView log = partition.log(node.id());
             if (log != null && Reader.isHeldBack(log)) {
                 String stable = grouped(log.lastStableOffset());
                 ifNamed.add(
                         note(
-                                "last-stable-offset" + at,
-                                Look.FILLED_PILL,
-                                SignMeaning.of(Sign.LAST_STABLE_OFFSET, Ink.ACCENT, replica),
-                                say("last stable offset: %s", stable)));
+                                        "last-stable-offset" + at,
+                                        Look.FILLED_PILL,
+                                        SignMeaning.of(
+                                                Sign.LAST_STABLE_OFFSET, Ink.ACCENT, replica),
+                                        say("last stable offset: %s", stable),
+                                        say("last stable: %s", stable))
+                                .before(log.lastStableOffset()));
             }
         } else if (node.isUp()) {
             boolean isOut = !partition.isr().contains(node.id()) && options.explains(Term.ISR);

@@ -22,7 +22,6 @@ import dev.vitrine.ui.grid.Grid;
 import dev.vitrine.ui.grid.GridButton;
 import dev.vitrine.ui.grid.GridFrame;
 import dev.vitrine.ui.grid.GridRow;
-import dev.vitrine.ui.grid.GridScene;
 import dev.vitrine.ui.grid.GridWires;
 import dev.vitrine.ui.grid.Readers;
 import dev.vitrine.ui.grid.ZoomLevel;
@@ -108,6 +107,7 @@ final class GridStage implements Arrangement {
                     Sign.TRANSACTION,
                     Sign.LAST_STABLE_OFFSET,
                     Sign.TWICE,
+                    Sign.READ,
                     Sign.SKIPPED,
                     Sign.FAILURE,
                     Sign.DEAD_LETTER,
@@ -234,7 +234,12 @@ final class GridStage implements Arrangement {
         Placer placer = layers.placer();
         Highlight highlight = scene.highlight();
         new Grid(scene, frame, below, above, input.palette(), placer).draw();
-        content.brokers().forEach(node -> broker(above, placer, input.palette(), node));
+        for (NodeView node : content.brokers()) {
+            if (!scene.joinsBrokers()) {
+                heading(above, placer, node);
+            }
+            addShapes(input.palette(), node);
+        }
         new MajorityFrame(above, content, highlight).draw(strip);
         ClientColumns clients =
                 new ClientColumns(
@@ -284,7 +289,7 @@ final class GridStage implements Arrangement {
                 Math.min(height, producers.height()));
     }
 
-    private void broker(DrawingBuilder drawing, Placer placer, Palette palette, NodeView node) {
+    private void heading(DrawingBuilder drawing, Placer placer, NodeView node) {
         Box column = frame.column(node.id());
         Tint on = Grid.ground(node);
         double second = frame.hasTwoLines() ? column.y() + SECOND_Y : Double.NaN;
@@ -319,9 +324,13 @@ final class GridStage implements Arrangement {
                 .of(node)
                 .filter(its -> its.isNamed() || !content.isFocused())
                 .ifPresent(its -> its.add(drawing, placer, places));
+    }
+
+    private void addShapes(Palette palette, NodeView node) {
+        Tint on = Grid.ground(node);
         for (GridRow row : frame.rows()) {
             PartitionView partition = row.partition();
-            if (!row.isFolded() && GridScene.holds(node.id(), partition)) {
+            if (!row.isFolded() && scene.shows(node.id(), partition)) {
                 Ink hue = Ink.hue(content.hue(partition.id()));
                 Box box = frame.cells(row, node.id());
                 replicaShapes.add(ReplicaShape.of(content, palette, node, partition, box, hue, on));

@@ -15,11 +15,12 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /// The drawings between two layouts of one zoom level. A shape that both have moves to its new
@@ -43,6 +44,9 @@ final class MovingShapes {
     /// A higher plate is a card or a frame, not the pill of one line of text.
     private static final double PILL_HEIGHT_MAX = 26;
 
+    /// A number beside a word. Its text stays the same text when it changes.
+    private static final Pattern COUNT = Pattern.compile("(?<= )\\d+|^\\d+(?= )");
+
     private static final Set<Role> CARDS =
             EnumSet.of(Role.BROKER, Role.REPLICA, Role.CLIENT, Role.GROUP, Role.MEMBER);
 
@@ -50,6 +54,17 @@ final class MovingShapes {
     private record Key(String owner, Class<?> type, List<@Nullable Object> look) {
         Key and(Object more) {
             return new Key(owner, type, Arrays.asList(look, more));
+        }
+    }
+
+    /// The way of a text that is in no pill.
+    private record Move(Shape.Label from, Shape.Label to) {
+        boolean crosses(Move other) {
+            Box one = to.box();
+            Box two = other.to.box();
+            return one.x() < two.right()
+                    && two.x() < one.right()
+                    && (from.box().y() - other.from.box().y()) * (one.y() - two.y()) < 0;
         }
     }
 
@@ -84,16 +99,10 @@ final class MovingShapes {
     /// @param way the share of the time, 0 to 1
     static Drawing between(Drawing here, Drawing there, double way) {
         double moved = StageMotion.eased(way / ARRIVED);
-        Map<Key, Deque<Shape>> before = new LinkedHashMap<>();
-        Iterator<Key> oldKeys = keys(here).iterator();
-        for (Shape shape : here.shapes()) {
-            before.computeIfAbsent(oldKeys.next(), _ -> new ArrayDeque<>()).add(shape);
-        }
+        Map<Shape, Shape> origins = origins(here, there);
         List<Shape> shapes = new ArrayList<>();
-        Iterator<Key> keys = keys(there).iterator();
         for (Shape shape : there.shapes()) {
-            Deque<Shape> alike = before.get(keys.next());
-            Shape was = alike == null ? null : alike.poll();
+            Shape was = origins.get(shape);
             if (was != null) {
                 shapes.add(towards(was, shape, moved));
             } else if (way > FADES_IN) {
@@ -102,14 +111,46 @@ final class MovingShapes {
             }
         }
         if (way < FADED_OUT) {
-            List<Shape> left = before.values().stream().flatMap(Deque::stream).toList();
+            Set<Shape> kept = new HashSet<>(origins.values());
             here.shapes().stream()
-                    .filter(left::contains)
+                    .filter(shape -> !kept.contains(shape))
                     .map(shape -> new Shape.Translucent(1 - way / FADED_OUT, List.of(shape)))
                     .forEach(shapes::add);
         }
         return new Drawing(
                 there.width(), there.height(), List.copyOf(shapes), elements(here, there, moved));
+    }
+
+    /// The old shape for each new one that moves.
+    private static Map<Shape, Shape> origins(Drawing here, Drawing there) {
+        Map<Key, Deque<Shape>> before = new HashMap<>();
+        Iterator<Key> oldKeys = keys(here).iterator();
+        for (Shape shape : here.shapes()) {
+            before.computeIfAbsent(oldKeys.next(), _ -> new ArrayDeque<>()).add(shape);
+        }
+        Map<Shape, Shape> origins = new HashMap<>();
+        Map<String, List<Move>> lines = new HashMap<>();
+        Iterator<Key> keys = keys(there).iterator();
+        for (Shape shape : there.shapes()) {
+            Key key = keys.next();
+            Deque<Shape> alike = before.get(key);
+            Shape was = alike == null ? null : alike.poll();
+            if (was != null) {
+                origins.put(shape, was);
+            }
+            if (key.type() == Shape.Label.class
+                    && was instanceof Shape.Label from
+                    && shape instanceof Shape.Label to) {
+                lines.computeIfAbsent(key.owner(), _ -> new ArrayList<>()).add(new Move(from, to));
+            }
+        }
+        for (List<Move> ofCard : lines.values()) {
+            ofCard.stream()
+                    .filter(one -> ofCard.stream().anyMatch(one::crosses))
+                    .map(Move::to)
+                    .forEach(origins::remove);
+        }
+        return origins;
     }
 
     /// The elements of the new drawing, on their way from their old places.
@@ -149,7 +190,7 @@ final class MovingShapes {
                 if (i > 0 && isPill(shapes.get(i - 1), label, owners)) {
                     Key pill = keys.getLast().and(key.look());
                     keys.set(i - 1, pill);
-                    key = new Key(pill.owner(), key.type(), pill.look());
+                    key = pill.and(Shape.Label.class);
                 } else {
                     texts.merge(key, 1, Integer::sum);
                 }
@@ -189,7 +230,8 @@ final class MovingShapes {
                     case Shape.Plate it when owner != null && it.box().equals(owner.bounds()) ->
                             look();
                     case Shape.Plate it -> look(it.fill(), it.edge(), it.dash());
-                    case Shape.Label it -> look(it.text(), it.tint());
+                    case Shape.Label it ->
+                            look(COUNT.matcher(it.text()).replaceAll("0"), it.tint());
                     case Shape.Cells it -> look(it.look(), it.count());
                     case Shape.Line it -> look(it.tint());
                     case Shape.Path it -> look(it.tint(), it.xs().size());

@@ -62,8 +62,11 @@ final class Pins {
                                 Shape.Dash.SOLID));
             }
             String text = drawing.fit(pin.phrase(), WIDTH_MAX, TextStyle.STRONG);
-            boolean isLog = first.role() == DrawnElement.Role.REPLICA || pin.offsets() != null;
-            Box box = callout.draw(thing, isLog, text, Ink.ACCENT);
+            boolean isLog = first.role() == DrawnElement.Role.REPLICA;
+            Box box =
+                    pin.offsets() == null
+                            ? callout.draw(thing, isLog, text, Ink.ACCENT)
+                            : callout.drawAtRecords(thing, text, Ink.ACCENT);
             drawing.sign(
                     "pin-" + i,
                     text,

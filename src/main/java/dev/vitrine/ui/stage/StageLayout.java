@@ -477,7 +477,7 @@ public final class StageLayout implements DrawingSource {
     }
 
     private StageDrawing asGrid(StageContent content, DrawingInput input, TextMeasure measure) {
-        content.arrangeAsGrid();
+        content.arrangeAsGrid(content.references().anyMatch(GridStage::needsCells));
         Highlight highlight = Highlight.of(input.snapshot(), input.selection());
         StageScene scene = new StageScene(content, contents, highlight, input.highlight(), measure);
         GridStage.View view = new GridStage.View(chosen, (int) firstRow, wanted(input));
@@ -533,7 +533,7 @@ public final class StageLayout implements DrawingSource {
         if (cards != null) {
             return GRID_DETAILS + fit.detail(cards);
         }
-        content.arrangeAsGrid();
+        content.arrangeAsGrid(content.references().anyMatch(GridStage::needsCells));
         StageScene scene =
                 new StageScene(
                         content,

@@ -106,6 +106,11 @@ final class StageScene implements GridScene {
     }
 
     @Override
+    public boolean joinsBrokers() {
+        return content.joinsBrokers();
+    }
+
+    @Override
     public List<TopicView> topics() {
         return content.topics().stream().filter(topic -> !topic.partitions().isEmpty()).toList();
     }
@@ -159,8 +164,11 @@ final class StageScene implements GridScene {
     }
 
     @Override
-    public long expectedRecords(String topic) {
-        return content.outlook().records().getOrDefault(topic, 0L);
+    public long expectedRecords() {
+        return content.topics().stream()
+                .mapToLong(topic -> content.outlook().records().getOrDefault(topic.name(), 0L))
+                .max()
+                .orElse(0);
     }
 
     @Override
@@ -302,7 +310,8 @@ final class StageScene implements GridScene {
     public List<Note> notes(
             NodeView node, PartitionView partition, @Nullable LogRow row, List<Cell> cells) {
         List<Note> all =
-                new ArrayList<>(new GridRoles(new Replication(content, partition)).of(node));
+                new ArrayList<>(
+                        new GridRoles(new Replication(content, partition)).of(node, row != null));
         all.addAll(rules.ofReplica(partition, node.id(), row, cells));
         // A loss matters more than a role.
         all.sort(Comparator.comparing(note -> note.meaning().sign() != Sign.LOST));

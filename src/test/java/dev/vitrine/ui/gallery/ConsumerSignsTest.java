@@ -309,7 +309,8 @@ class ConsumerSignsTest {
                         "Ann's older one: read after the newer one", "Ann's newer one: read first");
 
         reads(0, 1, false);
-        assertThat(texts(Sign.KEY_ORDER)).containsExactly("Ann's older one", "Ann's newer one");
+        assertThat(texts(Sign.KEY_ORDER))
+                .containsExactly("Ann's older one", "Ann's newer one: read last");
     }
 
     @Test
@@ -331,7 +332,8 @@ class ConsumerSignsTest {
                 .containsExactly("sent earlier: read after the newer one", "sent last: read first");
 
         reads(1, 2, false, 2);
-        assertThat(texts(Sign.KEY_ORDER, both)).containsExactly("sent earlier", "sent last");
+        assertThat(texts(Sign.KEY_ORDER, both))
+                .containsExactly("sent earlier", "sent last: read last");
     }
 
     private static Reference firstRecordOf(int partition) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vitrine.event.Event;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.lesson.Action;
+import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
@@ -17,7 +18,9 @@ import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.stage.StageLayout;
 import dev.vitrine.ui.stage.content.NamedElements;
+import dev.vitrine.ui.stage.content.Outlook;
 import dev.vitrine.ui.stage.content.StageOptions;
+import dev.vitrine.ui.stage.content.StepNeeds;
 import dev.vitrine.ui.still.StageMeasure;
 
 import org.jspecify.annotations.Nullable;
@@ -31,6 +34,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -41,6 +45,7 @@ class GridSignsTest {
     private final List<Reference> references = new ArrayList<>();
     private final List<Action> turn = new ArrayList<>();
     private final CannedRecords records = new CannedRecords();
+    private @Nullable StepNeeds needs;
     private double width = 1_150;
     private double height = 440;
 
@@ -74,6 +79,7 @@ class GridSignsTest {
     private Drawing draw() {
         StageLayout stage = new StageLayout();
         stage.setContents(records);
+        stage.setNeeds(needs);
         stage.setNarrow(width < 960);
         stage.setOptions(new StageOptions(true, EnumSet.allOf(Term.class), turn, references, null));
         Drawing drawing =
@@ -217,6 +223,61 @@ class GridSignsTest {
 
         refer(Sign.RECORDS, new Range(8, 9), new Subject.OfPartition("orders", 1));
         assertThat(draw().shapes()).anyMatch(isFrame);
+    }
+
+    private void playChapterWithoutBrokers() {
+        Outlook outlook =
+                new Outlook(
+                        Lesson.Picture.AUTO,
+                        references,
+                        Set.of(),
+                        Map.of(),
+                        List.of(),
+                        List.of(),
+                        false,
+                        false,
+                        false,
+                        0);
+        needs = new StepNeeds(List.of(), Set.of(), Set.of(), true, false, "", outlook);
+    }
+
+    @Test
+    void followersGiveWayToTheRecordsUntilABrokerDies() {
+        refer(Sign.LAG, null, new Subject.OfGroup("kitchen"));
+        playChapterWithoutBrokers();
+
+        assertThat(draw().element("replica-orders-2@1")).isNull();
+        assertThat(element("cell-orders-2@3-0").bounds().x())
+                .isEqualTo(element("cell-orders-0@1-0").bounds().x());
+        assertThat(element("waiting-kitchen-orders-2@3-6").text()).isEqualTo("lag 4");
+
+        script.end(2, Event.Ending.KILLED);
+
+        assertThat(draw().element("replica-orders-2@1")).isNotNull();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {390, 480, 950})
+    void brokersShareAColumnOnANarrowStageToo(int narrow) {
+        width = narrow;
+        height = 560;
+        refer(Sign.LAG, null, new Subject.OfGroup("kitchen"));
+        playChapterWithoutBrokers();
+
+        assertThat(draw().labels()).extracting(Shape.Label::text).contains("3 brokers");
+        assertThat(covers("ben", "lag-orders-2-kitchen")).isTrue();
+    }
+
+    @Test
+    void aRecordThatIsNotThereYetHasNoFrame() {
+        script.topic("bills", List.of(List.of(1, 2, 3)));
+        script.grow("bills", 0, 2);
+        refer(Sign.LEADER, null);
+        List<Shape> before = draw().shapes();
+
+        refer(Sign.RECORDS, new Range(2, 3), new Subject.OfPartition("bills", 0));
+
+        assertThat(draw().shapes()).hasSameSizeAs(before);
     }
 
     @Test

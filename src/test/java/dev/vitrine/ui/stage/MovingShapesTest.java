@@ -46,6 +46,22 @@ final class MovingShapesTest {
         assertThat(moving).extracting(Shape.Label::text).containsExactly("Fay", "Ben");
     }
 
+    @Test
+    void linesThatChangePlacesFade() {
+        Drawing between =
+                MovingShapes.between(
+                        lines("Ann", "Ben", "Cem"), lines("Ben", "Ann", "Cem"), HALFWAY);
+
+        assertThat(between.labels()).extracting(Shape.Label::text).containsExactly("Cem");
+    }
+
+    @Test
+    void numberChangesWithoutBlinking() {
+        Drawing between = MovingShapes.between(lines("7 sent"), lines("10 sent"), HALFWAY);
+
+        assertThat(between.labels()).extracting(Shape.Label::text).containsExactly("10 sent");
+    }
+
     /// Only the box is painted again, so letters outside it would stay on the screen.
     @Test
     void textThatGrowsHasItsWholeBoxOnTheWay() {

@@ -71,6 +71,8 @@ final class ReferenceCheckTest {
                 "broker-maintenance",
                 "dead-letters",
                 "min-isr",
+                "poison-booking",
+                "replay-after-bug",
                 "scale-group",
                 "transactions"
             })

@@ -5,6 +5,7 @@ import static dev.vitrine.text.Texts.say;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
+import dev.vitrine.projection.snapshot.GroupProtocol;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
@@ -106,6 +107,14 @@ record HandoverLanes(
         }
         if (phase == 0) {
             return List.of(say("before"));
+        }
+        // A cooperative group frees partitions in one rebalance, and gives them away in the next.
+        if (handover.phases() == 3
+                && change.group().protocol() == GroupProtocol.CLASSIC
+                && change.rebalances() == 2
+                && !change.group().state().isRebalancing()) {
+            return List.of(
+                    say("after rebalance %s", phase), say("rebalance %s", phase), phase + ".");
         }
         if (phase == handover.phases() - 1) {
             return List.of(change.group().state().isRebalancing() ? say("now") : say("after"));

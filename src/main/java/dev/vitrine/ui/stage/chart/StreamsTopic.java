@@ -2,6 +2,7 @@ package dev.vitrine.ui.stage.chart;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.event.TopicPartition;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.projection.snapshot.Snapshot.TopicView;
@@ -95,7 +96,8 @@ record StreamsTopic(
                         isUp ? ReplicaRole.LEADER : ReplicaRole.GONE,
                         log.highWatermark(),
                         LogRow.NEVER,
-                        content.hue(partition.id()),
+                        // Each topic has one colour, so that no row seems to become another.
+                        content.hue(new TopicPartition(partition.id().topic(), 0)),
                         List.of(),
                         List.of(),
                         contents);

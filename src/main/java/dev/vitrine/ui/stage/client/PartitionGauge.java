@@ -1,11 +1,10 @@
 package dev.vitrine.ui.stage.client;
 
-import static dev.vitrine.text.Texts.say;
+import static dev.vitrine.ui.stage.content.PartitionPicks.kilobytes;
 
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
-import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.stage.part.CardPart;
@@ -20,11 +19,6 @@ record PartitionGauge(TopicPartition id, int hue, long bytes, long limit) implem
     private static final double BAR = 9;
     private static final double GAP = 4;
     private static final double NAME_SHARE = 0.42;
-    private static final double BYTES_PER_KB = 1_000;
-
-    static String kilobytes(long bytes) {
-        return say("%s kB", NumberFormats.grouped(Math.round(bytes / BYTES_PER_KB)));
-    }
 
     @Override
     public double height() {

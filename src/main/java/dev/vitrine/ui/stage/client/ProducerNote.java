@@ -7,21 +7,19 @@ import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.projection.snapshot.ClientMetadata;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
-import dev.vitrine.projection.snapshot.Snapshot.Produced;
 import dev.vitrine.projection.snapshot.Snapshot.TopicView;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.stage.content.PartitionPicks;
 import dev.vitrine.ui.stage.content.RecordContents;
 import dev.vitrine.ui.stage.content.StageContent;
 import dev.vitrine.ui.stage.content.StageOptions;
 import dev.vitrine.ui.stage.part.CardNote;
 import dev.vitrine.ui.stage.part.CardPart;
 import dev.vitrine.ui.theme.Ink;
-import dev.vitrine.workload.BatchSettings;
 import dev.vitrine.workload.ledger.RecordFate;
-import dev.vitrine.workload.ledger.RecordId;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -42,9 +40,6 @@ record ProducerNote(
         ClientView producer,
         Ink ink,
         double width) {
-    /// How many of the newest records tell where the producer sends.
-    private static final int RECORDS_MAX = 64;
-
     /// With more keys there is no note.
     private static final int KEYS_MAX = 8;
 
@@ -97,18 +92,8 @@ record ProducerNote(
     }
 
     private List<CardPart> partitions() {
-        Produced results = producer.produced();
-        long answered = results == null ? 0 : results.acknowledged() + results.failed();
-        List<RecordFate> stored = new ArrayList<>();
-        for (long n = Math.max(1, answered - RECORDS_MAX + 1); n <= answered; n++) {
-            RecordFate fate = contents.fate(new RecordId(producer.name(), n));
-            if (fate != null
-                    && fate.isAcknowledged()
-                    && fate.partition() >= 0
-                    && fate.topic().equals(producer.topic())) {
-                stored.add(fate);
-            }
-        }
+        PartitionPicks picks = new PartitionPicks(contents, producer);
+        List<RecordFate> stored = picks.stored();
         if (stored.isEmpty()) {
             return List.of();
         }
@@ -117,7 +102,9 @@ record ProducerNote(
         }
         boolean isSubject =
                 content.options().refersTo(Sign.NOTE, new Subject.OfClient(producer.name()));
-        return isSubject && setting("bytes", 0) > 0 ? gauges(stored) : stretches(stored, isSubject);
+        return isSubject && picks.recordBytes() > 0
+                ? gauges(picks, stored)
+                : stretches(stored, isSubject);
     }
 
     /// Whether the records went to the partitions in turn, also those with the same key.
@@ -134,30 +121,17 @@ record ProducerNote(
         return takesTurns && places > keys;
     }
 
-    private long setting(String name, long otherwise) {
-        String value = producer.settings().getOrDefault(name, "");
-        return value.matches("\\d{1,10}") ? Long.parseLong(value) : otherwise;
-    }
-
-    /// The bytes that went to each partition in turn, the newest last. The size of a record is
-    /// known only since the producer's newest start.
-    private List<CardPart> gauges(List<RecordFate> stored) {
-        long size = setting("bytes", 0);
-        long limit = Math.max(1, new BatchSettings(producer.settings()).size());
-        List<PartitionGauge> gauges = new ArrayList<>();
-        for (RecordFate fate : stored) {
-            if (fate.id().number() > producer.run().recordsBefore()) {
-                TopicPartition id = new TopicPartition(fate.topic(), fate.partition());
-                boolean stays =
-                        !gauges.isEmpty()
-                                && gauges.getLast().id().equals(id)
-                                && gauges.getLast().bytes() < limit;
-                long before = stays ? gauges.removeLast().bytes() : 0;
-                gauges.add(new PartitionGauge(id, content.hue(id), before + size, limit));
-            }
-        }
+    /// The bytes that went to each partition in turn, the newest last.
+    private List<CardPart> gauges(PartitionPicks picks, List<RecordFate> stored) {
+        long limit = picks.limit();
+        List<PartitionGauge> gauges =
+                picks.all().stream()
+                        .map(it ->
+                                new PartitionGauge(
+                                        it.id(), content.hue(it.id()), it.bytes(), limit))
+                        .toList();
         // The number and its unit stay on one line.
-        String amount = PartitionGauge.kilobytes(limit).replace(' ', '\u00a0');
+        String amount = PartitionPicks.kilobytes(limit).replace(' ', '\u00a0');
         String rule = say("No key: it picks a partition again after %s", amount);
         List<CardPart> lines =
                 CardPart.Line.wrapped(
@@ -206,7 +180,7 @@ record ProducerNote(
             count++;
             if (i + 1 == stored.size() || stored.get(i + 1).partition() != partition) {
                 // The oldest one may have begun before the records that are looked at.
-                if (count <= i || stored.size() < RECORDS_MAX) {
+                if (count <= i || stored.size() < PartitionPicks.RECORDS_MAX) {
                     stretches.add(line(fit(say("%s in a row", count), partition), partition));
                     longest = Math.max(longest, count);
                 }

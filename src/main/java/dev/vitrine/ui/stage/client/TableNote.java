@@ -58,8 +58,16 @@ record TableNote(NoteOnCard note, StageClient consumer, RecordContents contents)
         List<CardPart> lines =
                 new ArrayList<>(
                         note.words(say("its table of last values:"), TextStyle.BODY, Ink.TEXT));
+        Set<String> stored = table.isEmpty() ? null : storedKeys();
+        // A wrong row has the colour of the note about it.
         table.forEach((key, value) ->
-                lines.add(CardPart.Line.of(key + ": " + value, TextStyle.TITLE, Ink.TEXT)));
+                lines.add(
+                        CardPart.Line.of(
+                                key + ": " + value,
+                                TextStyle.TITLE,
+                                stored == null || stored.contains(key)
+                                        ? Ink.TEXT
+                                        : Ink.DANGER_TEXT)));
         return table.isEmpty()
                 ? List.of()
                 : note.of(Sign.TABLE, ClientColours.ink(consumer), lines);
@@ -69,7 +77,7 @@ record TableNote(NoteOnCard note, StageClient consumer, RecordContents contents)
         Map<String, String> table = table(source);
         Set<String> stored = table.isEmpty() ? null : storedKeys();
         SignMeaning meaning =
-                SignMeaning.of(Sign.TABLE, Ink.WARNING_TEXT, new Subject.OfClient(consumer.name()));
+                SignMeaning.of(Sign.TABLE, Ink.DANGER_TEXT, new Subject.OfClient(consumer.name()));
         return table.keySet().stream()
                 .filter(key -> stored != null && !stored.contains(key))
                 .map(key ->

@@ -10,13 +10,12 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /// The colours of clients and groups. They stay for the whole run, and the members of a group have
-/// the group's colour. Producers and consumers never share one, and none has the hue of one of the
+/// the group's colour. All producers have one quiet colour. No client has the hue of one of the
 /// first partitions.
 public final class ClientColours {
     /// @param fill for marks
     public record Colour(Ink fill, Ink text) {}
 
-    private static final List<Colour> WRITERS = List.of(own(Ink.SLATE), hue(4));
     private static final List<Colour> READERS = List.of(hue(5), own(Ink.OLIVE), own(Ink.CYAN));
 
     private ClientColours() {}
@@ -49,7 +48,8 @@ public final class ClientColours {
         if (view == null || view.run().ordinal() == ClientRun.UNKNOWN) {
             return Ink.MUTED;
         }
-        List<Colour> colours = view.produces() ? WRITERS : READERS;
-        return colours.get(view.run().ordinal() % colours.size()).text();
+        return view.produces()
+                ? Ink.SLATE
+                : READERS.get(view.run().ordinal() % READERS.size()).text();
     }
 }

@@ -159,7 +159,8 @@ public record NamedElements(Reference reference, List<DrawnElement> elements) {
             return "What it names does not exist at this moment, or has no room. Refer to it after"
                     + " the step that makes it, or use fewer topics and clients.";
         }
-        if (all.stream().noneMatch(each -> each.role() == DrawnElement.Role.RECORD)) {
+        if (all.stream().anyMatch(each -> each.role() == DrawnElement.Role.REPLICA)
+                && all.stream().noneMatch(each -> each.role() == DrawnElement.Role.RECORD)) {
             return "The stage shows no records: there are none yet, or the rows are too low for"
                     + " them. Wait for what the sign says, or use at most six partitions.";
         }

@@ -25,6 +25,7 @@ import java.util.Set;
 /// @param terms those that the lesson has introduced by its end
 /// @param records how many the fullest partition of each topic may have by its end
 /// @param producers those that run at some time of the chapter, like `consumers`
+/// @param needsBrokers whether it matters which broker has a log
 /// @param hasRights whether the lesson has users or ACLs
 public record Outlook(
         Lesson.Picture picture,
@@ -33,6 +34,7 @@ public record Outlook(
         Map<String, Long> records,
         List<ProducerPlan> producers,
         List<ConsumerPlan> consumers,
+        boolean needsBrokers,
         boolean hasRights,
         boolean speaksOfAcks,
         long stepsWithControllers) {
@@ -41,7 +43,8 @@ public record Outlook(
 
     public static Outlook of(Lesson.Picture picture) {
         return new Outlook(
-                picture, List.of(), Set.of(), Map.of(), List.of(), List.of(), false, false, 0);
+                picture, List.of(), Set.of(), Map.of(), List.of(), List.of(), true, false, false,
+                0);
     }
 
     /// @param index of the chapter, from 0
@@ -95,6 +98,7 @@ public record Outlook(
                 expected.fullest(),
                 List.copyOf(producers.values()),
                 List.copyOf(consumers.values()),
+                BrokerNeeds.exist(chapter.steps(), references, actions),
                 actions.stream()
                         .anyMatch(each ->
                                 each instanceof Action.SetAcl || each instanceof Action.SetUser),

@@ -66,6 +66,7 @@ public final class StageContent {
     private Lesson.Picture picture = Lesson.Picture.CARDS;
     private boolean isNarrow;
     private boolean coloursTopics;
+    private boolean joinsBrokers;
 
     /// With everything that the snapshot has.
     public StageContent(Snapshot snapshot, long nowMs, StageOptions options, List<Way> ways) {
@@ -317,6 +318,12 @@ public final class StageContent {
         return opened;
     }
 
+    /// Whether the grid has only the leaders' logs, with room for the marks of their readers. The
+    /// followers give way where a chapter speaks of records or offsets, and never of a broker.
+    public boolean joinsBrokers() {
+        return joinsBrokers;
+    }
+
     public boolean isGrid() {
         return picture == Lesson.Picture.GRID;
     }
@@ -347,7 +354,15 @@ public final class StageContent {
 
     /// Only for `StageLayout`, before it draws. The producers get the order of their topics, so
     /// that their wires do not cross.
-    public void arrangeAsGrid() {
+    ///
+    /// @param namesRecords whether a text of the chapter refers to records
+    public void arrangeAsGrid(boolean namesRecords) {
+        joinsBrokers =
+                outlook.picture() == Lesson.Picture.AUTO
+                        && !outlook.needsBrokers()
+                        && (namesRecords || chapterNames(Sign.LAG, Sign.COMMITTED, Sign.POSITION))
+                        && brokers.size() > 1
+                        && up.size() == brokers.size();
         picture = Lesson.Picture.GRID;
         coloursTopics = partitions().size() > COLOURED_PARTITIONS_MAX;
         left.sort(

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// Draws a flag at the committed offset of each group, above the cells. Where there is no room for
 /// it, it hangs in the line of its group. "nothing committed" has no pole.
@@ -58,6 +59,19 @@ record CommittedFlags(SignLines lines, boolean isNamed, StageOptions options) {
         if (flag == null) {
             // The mark of the position names the group.
             List<String> hanging = position == null ? texts : List.of(brief);
+            if (position == null
+                    && above == null
+                    && reader.committed() >= 0
+                    && reader.committed() == reader.next()
+                    && options.refersTo(
+                            reader.meaning(Sign.POSITION, reader.ink(), lines.replica()))) {
+                // The flag stands for the position too.
+                hanging =
+                        Stream.concat(
+                                        Stream.of(say("%s = next to read", texts.getFirst())),
+                                        texts.stream())
+                                .toList();
+            }
             flag = draw(reader, hanging, own, position, lines::takeUnwanted);
         }
         Box spare = lines.spare();

@@ -41,6 +41,15 @@ record ReadTicks(SignLines lines, Box line, Readings readings) {
         }
     }
 
+    /// Whether another sign has the place of the last tick. The others would say that the group has
+    /// read less.
+    boolean wouldEndEarly() {
+        List<CellRun<String>> runs = runs();
+        return !runs.isEmpty()
+                && !readings.isShared()
+                && !lines.taken().isFree(place(runs.getLast().to() - 1));
+    }
+
     void draw() {
         boolean isShared = readings.isShared();
         // Beside ticks without a name, a name without a tick would look like another thing.

@@ -145,7 +145,13 @@ record ReaderMarks(StageContent content, RecordContents contents, SignLines line
                 || content.isAbout(reader.group())
                 || content.readingGroups().shown(lines.log().row().log().id()).stream()
                         .noneMatch(other -> !other.isShared() && content.isAbout(other))) {
-            placer.add(false, ticks::draw);
+            placer.add(
+                    false,
+                    () -> {
+                        if (content.names(Sign.READ) || !ticks.wouldEndEarly()) {
+                            ticks.draw();
+                        }
+                    });
         }
     }
 

@@ -78,6 +78,7 @@ final class CleanupRule implements SignRule {
                             "kept",
                             SignMeaning.of(Sign.NOTE, Ink.WARNING_TEXT, replica.subject()),
                             Look.FRAME,
+                            say("kept: the newer ones are in the active segment"),
                             say("kept for now"));
             Notes.runs(
                             closed,

@@ -5,13 +5,19 @@ import static dev.vitrine.text.Texts.say;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.lesson.ShownNames;
 import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.log.Cell;
+import dev.vitrine.ui.sign.Note;
 import dev.vitrine.ui.sign.Note.Look;
 import dev.vitrine.ui.stage.content.KeyedRecords;
 import dev.vitrine.ui.stage.content.Membership;
+import dev.vitrine.ui.stage.content.PartitionPicks;
 import dev.vitrine.ui.stage.content.Reader;
 import dev.vitrine.ui.stage.content.RecordContents;
+import dev.vitrine.ui.stage.content.StageContent;
 import dev.vitrine.ui.stage.content.StageOptions;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.workload.ledger.GroupPosition;
@@ -24,10 +30,12 @@ import java.util.List;
 import java.util.Objects;
 
 /// Where a key has moved, and in which order a group has read the records of a key that is in
-/// several partitions, or records with different keys that a text names.
+/// several partitions, or records with different keys that a text names. Without keys: which
+/// records went to a partition together.
 final class KeyRule implements SignRule {
     @Override
     public void ofReplica(ShownReplica replica, Notes notes) {
+        picks(replica, notes);
         if (!notes.content().names(Sign.MOVED, Sign.KEY_ORDER)) {
             return;
         }
@@ -38,22 +46,37 @@ final class KeyRule implements SignRule {
             if (record != null && options.refersTo(Sign.MOVED, replica.id(), cell.offset())) {
                 moved(replica, cell, record, keyed.withKeyOf(record), notes);
             }
-            if (record != null && options.refersTo(Sign.KEY_ORDER, replica.id(), cell.offset())) {
-                List<RecordFate> all = keyed.comparedWith(record);
-                if (all.stream().anyMatch(each -> each.partition() != record.partition())) {
-                    replica.readings(notes.contents()).stream()
-                            .limit(1)
-                            .forEach(group ->
-                                    order(
-                                            replica,
-                                            cell,
-                                            new Order(
-                                                    notes.contents(),
-                                                    notes.content().options().names(),
-                                                    group.reader(),
-                                                    all),
-                                            record,
-                                            notes));
+        }
+        replica.readings(notes.contents()).stream()
+                .limit(1)
+                .flatMap(group ->
+                        Notes.runs(
+                                replica.cells(),
+                                cell -> order(replica, cell, group.reader(), notes)))
+                .forEach(notes::add);
+    }
+
+    private static void picks(ShownReplica replica, Notes notes) {
+        StageContent content = notes.content();
+        for (ClientView producer : content.left()) {
+            if (!replica.cells().isEmpty()
+                    && notes.explains(Term.KEY)
+                    && content.snapshot().partition(replica.id().topic(), 1) != null
+                    && content.options()
+                            .refersTo(Sign.NOTE, new Subject.OfClient(producer.name()))) {
+                for (PartitionPicks.Pick pick :
+                        new PartitionPicks(notes.contents(), producer).all()) {
+                    if (pick.id().equals(replica.id())) {
+                        String size = PartitionPicks.kilobytes(pick.bytes());
+                        notes.addIfRoom(
+                                replica.note(
+                                                Sign.NOTE,
+                                                Ink.hueText(content.hue(pick.id())),
+                                                Look.BRACKET,
+                                                say("one pick: %s", size),
+                                                size)
+                                        .over(pick.from(), pick.to()));
+                    }
                 }
             }
         }
@@ -79,8 +102,20 @@ final class KeyRule implements SignRule {
         }
     }
 
-    private static void order(
-            ShownReplica replica, Cell cell, Order order, RecordFate record, Notes notes) {
+    /// Null unless a text compares the record with one in another partition.
+    private static @Nullable Note order(
+            ShownReplica replica, Cell cell, Reader reader, Notes notes) {
+        KeyedRecords keyed = new KeyedRecords(notes.content(), notes.contents());
+        StageOptions options = notes.content().options();
+        RecordFate record = keyed.in(cell);
+        if (record == null || !options.refersTo(Sign.KEY_ORDER, replica.id(), cell.offset())) {
+            return null;
+        }
+        Order order =
+                new Order(notes.contents(), options.names(), reader, keyed.comparedWith(record));
+        if (order.all.stream().allMatch(each -> each.partition() == record.partition())) {
+            return null;
+        }
         boolean isNewest = order.all.getLast().equals(record);
         String age = say(isNewest ? "newer" : "older");
         String which = say(isNewest ? "%s's newer one" : "%s's older one", cell.text());
@@ -90,16 +125,14 @@ final class KeyRule implements SignRule {
         String fate = order.fate(record, replica.id());
         String suffix = fate.isEmpty() ? "" : ": " + fate;
         SignMeaning meaning = order.reader.meaning(Sign.KEY_ORDER, Ink.TEXT, replica.subject());
-        notes.add(
-                replica.note(
-                                "key-order-" + order.reader.group().name(),
-                                meaning,
-                                Look.FRAME,
-                                which + suffix,
-                                age + suffix,
-                                age)
-                        .withTip(age + suffix)
-                        .over(cell.offset(), cell.offset() + 1));
+        return replica.note(
+                        "key-order-" + order.reader.group().name(),
+                        meaning,
+                        Look.FRAME,
+                        which + suffix,
+                        age + suffix,
+                        age)
+                .withTip(age + suffix);
     }
 
     /// @param all the records that are compared, in the order of their sending
@@ -114,7 +147,10 @@ final class KeyRule implements SignRule {
                         record.equals(all.getLast())
                                 && all.stream()
                                         .anyMatch(each -> read(each) == null || isLate(each));
-                return hasOvertaken ? say("read first") : "";
+                if (hasOvertaken) {
+                    return say("read first");
+                }
+                return record.equals(all.getLast()) ? say("read last") : "";
             } else if (read(all.getLast()) != null) {
                 return say("still waits");
             }

@@ -57,6 +57,11 @@ final class Notes {
         }
     }
 
+    /// For what another sign says too. It takes only a place that is left.
+    void addIfRoom(Note note) {
+        all.add(note);
+    }
+
     /// One note for each run of neighbouring cells that have the same one.
     ///
     /// @param noteOf null for a cell without a note

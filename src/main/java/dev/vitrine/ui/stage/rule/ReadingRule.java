@@ -132,7 +132,12 @@ final class ReadingRule implements SignRule {
                 && reader.skipsAborted()
                 && cell.offset() < readings.next()) {
             SignMeaning meaning = reader.meaning(Sign.SKIPPED, reader.textInk(), replica.subject());
-            return replica.note("left-out-" + group, meaning, Look.BAR, say("not read"), "–")
+            return replica.note(
+                            "left-out-" + group,
+                            meaning,
+                            Look.BAR,
+                            say("not read"),
+                            content.joinsBrokers() ? say("not read") : "–")
                     .withTip(cell.part().text());
         }
         return readings.hasSkipped(cell)

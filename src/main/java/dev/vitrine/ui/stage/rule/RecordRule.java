@@ -72,7 +72,8 @@ final class RecordRule implements SignRule {
                     && each.isResult() == isResult
                     && offsets != null
                     && isHere
-                    && offsets.size() < replica.cells().size()) {
+                    && replica.cells().stream().anyMatch(cell -> cell.offset() >= offsets.to() - 1)
+                    && (offsets.size() < replica.cells().size() || notes.content().isGrid())) {
                 notes.add(frame.over(offsets.from(), offsets.to()));
             }
         }

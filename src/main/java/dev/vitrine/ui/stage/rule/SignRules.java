@@ -28,6 +28,7 @@ public record SignRules(StageContent content, RecordContents contents) {
                     new RecordRule(),
                     new KeyRule(),
                     new ReadingRule(),
+                    new ProgressRule(),
                     new BatchRule(),
                     new CleanupRule(),
                     new TopicRule(),

@@ -1,5 +1,7 @@
 package dev.vitrine.ui.stage.wire;
 
+import static dev.vitrine.text.Texts.say;
+
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.projection.snapshot.Delivery;
 import dev.vitrine.ui.draw.Box;
@@ -12,17 +14,28 @@ import dev.vitrine.ui.stage.content.StageContent;
 import dev.vitrine.ui.stage.part.RecordStrip;
 import dev.vitrine.ui.theme.Palette;
 
+import java.util.Collections;
 import java.util.List;
 
-/// Draws the records that a fault holds in the grid: on the lane of their row, before a barrier.
+/// Draws the records and answers that a fault holds in the grid, and refusals: on the lane of their
+/// row, before a barrier.
 public record HeldOnLanes(
         DrawingBuilder drawing, StageContent content, GridWires wires, TakenPlaces taken) {
     private static final double AIR = 10;
 
     public void draw(Palette palette) {
         for (Exchange each : Exchange.of(content)) {
-            TopicPartition id = new TopicPartition(each.producer().topic(), 0);
+            TopicPartition id =
+                    each.partitions().size() == 1
+                            ? each.partitions().getFirst()
+                            : new TopicPartition(each.producer().topic(), 0);
             Box lane = wires.entrance(id, RecordStrip.HEIGHT);
+            if (lane != null
+                    && (each.kind() == Exchange.Kind.ANSWER_HELD
+                            || each.kind() == Exchange.Kind.REFUSED)
+                    && each.partitions().equals(List.of(id))) {
+                answer(each, lane);
+            }
             if (lane == null
                     || !each.kind().stopsRequest()
                     || each.kind().isBroken()
@@ -33,7 +46,14 @@ public record HeldOnLanes(
             List<String> names = delivery.first().stream().map(RecordText::onCell).toList();
             double barX = lane.right() - AIR;
             RecordStrip strip =
-                    RecordStrip.of(drawing, names, delivery.records(), lane.width() - AIR);
+                    each.holdsBatches(content.options())
+                            ? RecordStrip.of(
+                                    drawing,
+                                    Collections.nCopies(RecordStrip.CELLS_MAX, say("batch")),
+                                    each.held(),
+                                    lane.width() - AIR)
+                            : RecordStrip.of(
+                                    drawing, names, delivery.records(), lane.width() - AIR);
             double x = barX - AIR / 2 - strip.width();
             if (x >= lane.x() - AIR && taken.hasNoText(lane)) {
                 strip.draw(drawing, palette, x, lane.centreY(), content.hue(id), true);
@@ -42,6 +62,23 @@ public record HeldOnLanes(
                         LineMarks.barAt(barX, lane.centreY(), lane.height() + AIR),
                         each.barrierInk());
             }
+        }
+    }
+
+    /// It comes from the right. A held one has its barrier before it, and a refusal behind it.
+    private void answer(Exchange exchange, Box lane) {
+        boolean isRefused = exchange.kind() == Exchange.Kind.REFUSED;
+        String word = isRefused ? say("refused") : exchange.answer(content.options());
+        String text = "← " + word;
+        double width = drawing.pillWidth(text);
+        double left = lane.right() - width - AIR;
+        if (!word.isEmpty() && left - AIR / 2 >= lane.x() && taken.hasNoText(lane)) {
+            drawing.pill(left + width / 2, lane.centreY(), text, exchange.answerInk(), true);
+            double barX = isRefused ? left + width + AIR / 2 : left - AIR / 2;
+            LineMarks.bar(
+                    drawing,
+                    LineMarks.barAt(barX, lane.centreY(), lane.height()),
+                    isRefused ? exchange.answerInk() : exchange.barrierInk());
         }
     }
 }

@@ -8,6 +8,7 @@ import dev.vitrine.projection.snapshot.Snapshot.Link;
 import dev.vitrine.projection.snapshot.Snapshot.MemberView;
 import dev.vitrine.projection.snapshot.Snapshot.Message;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
+import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.Route;
@@ -20,6 +21,7 @@ import dev.vitrine.ui.stage.content.Highlight;
 import dev.vitrine.ui.stage.content.PartitionUse;
 import dev.vitrine.ui.stage.content.Pipeline;
 import dev.vitrine.ui.stage.content.StageContent;
+import dev.vitrine.ui.stage.content.StepNeeds;
 import dev.vitrine.ui.stage.geometry.RowMeasures;
 import dev.vitrine.ui.stage.geometry.StageGeometry;
 import dev.vitrine.ui.stage.part.ClientPlaces;
@@ -162,6 +164,7 @@ public final class LinkLines implements Routes {
                     || node == null
                     || box == null
                     || hasLane
+                    || (use.writes() && givesWay(use.client()))
                     || Exchange.isDenied(content, use.client(), use.id().topic())) {
                 continue;
             }
@@ -204,6 +207,21 @@ public final class LinkLines implements Routes {
                             stroke.tint(),
                             stroke.dash()));
         }
+    }
+
+    /// The wires of a producer that has no part in the step would cross the lanes of the others.
+    private boolean givesWay(String producer) {
+        StepNeeds needs = content.needs();
+        ClientView view = content.snapshot().client(producer);
+        return needs != null
+                && !needs.now().isEmpty()
+                && !needs.now().contains(new Subject.OfClient(producer))
+                && lanes.stream()
+                        .anyMatch(
+                                each -> !each.lane().exchange().producer().name().equals(producer))
+                && view != null
+                && !view.settings().containsKey("rate")
+                && !content.isOnItsWay(producer);
     }
 
     private boolean hasLane(String client, int node) {

@@ -161,6 +161,18 @@ public record RequestBarriers(
                 break;
             }
         }
+        // Between other lines, the words stand on their own line, at the side of the broker.
+        Box onLine =
+                pill.at(
+                        atLeft ? all.right() : all.x() - pill.width(),
+                        all.centreY() - pill.height() / 2);
+        if (words == null
+                && pill.isShown()
+                && barrier.wires.size() == 1
+                && taken.hasNoText(onLine)) {
+            pill.draw(drawing, onLine, ink, true);
+            words = onLine;
+        }
         if (words == null && content.names(barrier.sign)) {
             Box area =
                     new Box(
