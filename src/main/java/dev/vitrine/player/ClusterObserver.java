@@ -228,6 +228,15 @@ final class ClusterObserver implements AutoCloseable {
         }
     }
 
+    /// Unlike [#awaitMore] it sleeps through events: they come far more often than a student acts.
+    void awaitStudent(long ms) throws InterruptedException {
+        if (isHurrying) {
+            hurried.awaitMore(ms, isMeasuring);
+        } else {
+            Thread.sleep(ms);
+        }
+    }
+
     // ---- waiting -------------------------------------------------------------------------------
 
     /// Waits until the state fulfils a condition.

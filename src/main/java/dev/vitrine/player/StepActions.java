@@ -24,7 +24,7 @@ import java.util.concurrent.CompletableFuture;
 /// Runs the actions of a step. In the student's turn the student does them, and the lesson does
 /// what is left.
 final class StepActions {
-    /// How often the student's turn is checked when there are no events.
+    /// How often the student's turn is checked.
     private static final long TURN_POLL_MS = 50;
 
     private final Cluster cluster;
@@ -186,7 +186,7 @@ final class StepActions {
                 open = stillOpen;
                 audience.onTurnProgress(open);
             }
-            observer.awaitMore(TURN_POLL_MS);
+            observer.awaitStudent(TURN_POLL_MS);
         }
     }
 

@@ -22,6 +22,7 @@ import dev.vitrine.ui.theme.Palette;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
@@ -52,25 +53,70 @@ record DrawingKey(
     static final long GLANCE_MS = 100;
 
     static DrawingKey of(DrawingInput input, @Nullable ZoomLevel chosen) {
-        Snapshot now = input.snapshot();
-        return of(
-                input,
-                chosen,
-                List.of(
-                        now.nodes(),
-                        now.controller(),
-                        now.topics(),
-                        now.clients(),
-                        now.clientMetadata(),
-                        now.groups(),
-                        now.transactions(),
-                        now.traffic(),
-                        now.diagnostics().obstacles(),
-                        now.rights(),
-                        now.diagnostics().topicCreation(),
-                        now.diagnostics().tables(),
-                        now.sampled()),
-                now.messages());
+        return of(input, chosen, parts(input.snapshot()), input.snapshot().messages());
+    }
+
+    private static List<Object> parts(Snapshot now) {
+        return List.of(
+                now.nodes(),
+                now.controller(),
+                now.topics(),
+                now.clients(),
+                now.clientMetadata(),
+                now.groups(),
+                now.transactions(),
+                now.traffic(),
+                now.diagnostics().obstacles(),
+                now.rights(),
+                now.diagnostics().topicCreation(),
+                now.diagnostics().tables(),
+                now.sampled());
+    }
+
+    /// The parts without what changes with each heartbeat, fetch and commit: counts of requests,
+    /// the history of a lag, and the logs of Kafka's own topics.
+    static List<Object> news(Snapshot now) {
+        List<Object> news = new ArrayList<>();
+        news.add(parts(now.with(List.of(), List.of(), List.of())));
+        for (TopicView topic : now.topics()) {
+            news.add(
+                    topic.internal()
+                            ? topic.partitions().stream()
+                                    .map(each -> List.of(each.leader(), each.isr()))
+                                    .toList()
+                            : topic);
+        }
+        for (ClientView client : now.clients()) {
+            news.add(
+                    Arrays.asList(
+                            client.name(),
+                            client.settings(),
+                            client.goneAtMs(),
+                            client.produced(),
+                            client.consumed(),
+                            client.readReplicas(),
+                            client.requests().keySet(),
+                            client.errors(),
+                            client.delivery(),
+                            client.run(),
+                            client.outside()));
+            for (Snapshot.Link link : client.links()) {
+                news.add(List.of(link.node(), link.connections(), link.produced(), link.fetched()));
+            }
+        }
+        for (GroupView group : now.groups()) {
+            news.add(
+                    List.of(
+                            group.name(),
+                            group.coordinator(),
+                            group.state(),
+                            group.generation(),
+                            group.members(),
+                            group.lags(),
+                            group.past(),
+                            group.shares()));
+        }
+        return news;
     }
 
     /// What a matrix shows: nodes, clients, groups and the state of the replicas.

@@ -32,6 +32,7 @@ final class LastDrawing {
     private @Nullable DrawingKey glance;
     private List<RecordFlow.Way> ways = List.of();
     private List<NodeView> nodes = List.of();
+    private List<Object> news = List.of();
     private long atMs;
     private long freshMs;
     private long atFrameMs;
@@ -61,6 +62,7 @@ final class LastDrawing {
         glance = level == ZoomLevel.MATRIX ? DrawingKey.atAGlance(input, key.chosen()) : null;
         ways = drawnWays;
         nodes = input.snapshot().nodes();
+        news = DrawingKey.news(input.snapshot());
         atMs = input.nowMs();
         freshMs = DrawingKey.freshMs(input);
     }
@@ -91,7 +93,8 @@ final class LastDrawing {
             return false;
         }
         if (!hasPartsOf(now)) {
-            return age < LESSON_READ_MS;
+            return age < LESSON_READ_MS
+                    || (!hasNews(input) && age < DrawingKey.textsFreshMs(input));
         }
         // The longer nothing has changed, the longer the next layout can wait.
         return standsStill(now, input)
@@ -105,8 +108,17 @@ final class LastDrawing {
                 && input.frameMs() - atFrameMs < (isUnderLoad ? LOADED_READ_MS : FREE_READ_MS);
     }
 
+    /// Whether a new layout must follow, also if no further snapshot comes.
+    boolean isBehind(DrawingKey now, DrawingInput input, boolean isLesson) {
+        return !hasPartsOf(now) && (!isLesson || hasNews(input));
+    }
+
+    private boolean hasNews(DrawingInput input) {
+        return !news.equals(DrawingKey.news(input.snapshot()));
+    }
+
     /// Whether it shows the same state, apart from requests.
-    boolean hasPartsOf(DrawingKey now) {
+    private boolean hasPartsOf(DrawingKey now) {
         return seen != null && now.parts().equals(seen.parts());
     }
 

@@ -353,7 +353,7 @@ public final class StageLayout implements DrawingSource {
         }
         if (lately != null
                 && (isStillSo || last.isReadable(now, input, options.isLesson(), flow.ways()))) {
-            isBehind |= !isStillSo && !last.hasPartsOf(now);
+            isBehind |= !isStillSo && last.isBehind(now, input, options.isLesson());
             if (!isAtRest || moves(input)) {
                 drawn = motion.show(lately, input, flow.ways(), measure);
             }

@@ -63,6 +63,22 @@ final class WaitingStageTest {
         assertThat(stage.isMoving()).isTrue();
     }
 
+    /// A consumer commits twice a second, also when it has read nothing.
+    @Test
+    void commitsInKafkasOwnTopicDoNotKeepItMoving() {
+        ClusterScript script = new ClusterScript();
+        script.nodes(3);
+        script.topic("orders", List.of(List.of(1, 2, 3)));
+        script.topic("__consumer_offsets", List.of(List.of(1, 2, 3)));
+        draw(Exhibit.of(() -> stage, "", "", script, null, 1, 1), 0);
+        draw(Exhibit.of(() -> stage, "", "", script, null, 1, 1), LATER_MS);
+
+        script.grow("__consumer_offsets", 0, 1);
+        draw(Exhibit.of(() -> stage, "", "", script, null, 1, 1), LATER_MS + 50);
+
+        assertThat(stage.isMoving()).isFalse();
+    }
+
     private Drawing draw(Exhibit moment, long frameMs) {
         DrawingInput input =
                 new DrawingInput(

@@ -249,8 +249,10 @@ public final class RecordFlow {
 
     /// @param atMs the pulse's time; [Long#MIN_VALUE] to show everything at once
     private void take(Snapshot now, Reads reads, long atMs) {
-        for (PartitionView partition : now.partitions()) {
-            takeLogs(partition, atMs);
+        for (TopicView topic : now.topics()) {
+            // Kafka's own topics have no cells, and their records come all the time.
+            long fromMs = topic.internal() ? Long.MIN_VALUE : atMs;
+            topic.partitions().forEach(partition -> takeLogs(partition, fromMs));
         }
         for (ClientView client : now.clients()) {
             if (client.produced() != null) {
