@@ -34,10 +34,23 @@ public final class TakenPlaces {
 
     private final Map<Integer, List<Taken>> bands = new HashMap<>();
 
+    /// The places of the picture that rests below these layers; null for none.
+    private final @Nullable TakenPlaces resting;
+
     /// @param layers from bottom to top
     public TakenPlaces(DrawingBuilder... layers) {
+        this(null, layers);
+    }
+
+    private TakenPlaces(@Nullable TakenPlaces resting, DrawingBuilder[] layers) {
+        this.resting = resting;
         this.layers = List.of(layers);
         this.read = new int[layers.length];
+    }
+
+    /// These places and those of a layer that moves above them, for one frame.
+    public TakenPlaces with(DrawingBuilder moving) {
+        return new TakenPlaces(this, new DrawingBuilder[] {moving});
     }
 
     /// Keeps words away from a place where nothing is drawn.
@@ -61,6 +74,15 @@ public final class TakenPlaces {
     /// Whether a line can pass without crossing a text.
     public boolean hasNoText(Box box) {
         return at(box, box, false).stream().noneMatch(each -> each.shape instanceof Shape.Label);
+    }
+
+    /// Whether a mark can lie on a wire there: it would cover nothing but lines.
+    public boolean hasOnlyLines(Box box) {
+        return at(withAir(box), box, false).stream()
+                .allMatch(each ->
+                        each.shape instanceof Shape.Wire
+                                || each.shape instanceof Shape.Path
+                                || each.shape instanceof Shape.Line);
     }
 
     /// The taken parts of a line of words. A plate that holds the whole line is its background.
@@ -91,7 +113,7 @@ public final class TakenPlaces {
             }
         }
         near.sort(Comparator.comparingLong(Taken::order));
-        List<Taken> seen = new ArrayList<>();
+        List<Taken> seen = resting == null ? new ArrayList<>() : resting.at(area, inner, isLine);
         for (Taken each : near) {
             if (each.shape instanceof Shape.Plate plate
                     && (isLarge(each.box) || (isLine && each.box.contains(inner)))) {

@@ -8,6 +8,8 @@ enum Density {
     /// As high, without the offsets.
     TIGHT(34, false, 8),
     LOW(22, false, 8),
+    /// As low, and without a line for the words of a lesson.
+    LOWEST(22, false, 8),
     /// Small cells without names, for more partitions than the stage reads records of.
     SQUARES(14, false, 8);
 
@@ -27,6 +29,10 @@ enum Density {
 
     boolean hasOffsets() {
         return hasOffsets;
+    }
+
+    boolean hasLineForWords() {
+        return this != LOWEST;
     }
 
     /// Between two topics.

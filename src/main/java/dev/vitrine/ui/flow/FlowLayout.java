@@ -13,6 +13,7 @@ import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.DrawingInput;
 import dev.vitrine.ui.draw.DrawingSource;
 import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.ui.draw.TakenPlaces;
 import dev.vitrine.ui.draw.TextMeasure;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.log.LogDrawing;
@@ -68,7 +69,7 @@ public final class FlowLayout implements DrawingSource {
 
     /// Writes the words of a lesson at a log.
     public interface LogWords {
-        /// @param line is free below the offsets
+        /// @param line above the cells. In a very low row it is the line of the readers
         void add(PartitionView partition, LogDrawing log, Box line);
 
         /// How long the logs of a topic will get.
@@ -153,11 +154,11 @@ public final class FlowLayout implements DrawingSource {
     @Override
     public Drawing draw(DrawingInput input, TextMeasure measure) {
         DrawingBuilder drawing = new DrawingBuilder(measure);
-        return drawing.drawing(input.width(), draw(drawing, input));
+        return drawing.drawing(input.width(), draw(drawing, new TakenPlaces(), input));
     }
 
     /// @return the height of the picture
-    public double draw(DrawingBuilder drawing, DrawingInput input) {
+    public double draw(DrawingBuilder drawing, TakenPlaces taken, DrawingInput input) {
         List<Program> programs = new ArrayList<>(Programs.of(input.snapshot(), findings.own()));
         for (Program next : coming) {
             if (programs.stream()
@@ -182,7 +183,7 @@ public final class FlowLayout implements DrawingSource {
                         .limit(PROGRAMS_MAX)
                         .toList();
         long version = contents.version();
-        Sheet sheet = new Sheet(drawing, input, contents, findings, shown, words);
+        Sheet sheet = new Sheet(drawing, taken, input, contents, findings, shown, words);
         double bottom = draw(sheet, topics.stream().limit(TOPICS_MAX).toList());
         if (topics.size() > TOPICS_MAX || programs.size() > PROGRAMS_MAX) {
             String more =
@@ -260,7 +261,8 @@ public final class FlowLayout implements DrawingSource {
         if (cards.stream().mapToInt(TopicCard::rowCount).sum() > NAMED_ROWS_MAX) {
             return Density.SQUARES;
         }
-        for (Density density : List.of(Density.LARGE, Density.ROOMY, Density.TIGHT, Density.LOW)) {
+        for (Density density :
+                List.of(Density.LARGE, Density.ROOMY, Density.TIGHT, Density.LOW, Density.LOWEST)) {
             if (height(cards, density) <= room) {
                 return density;
             }

@@ -53,6 +53,10 @@ final class PartitionRow {
 
     private static final int PAGES = 6;
     private static final double OFFSETS = 16;
+
+    /// The line for words, and the room for a frame around the cells below it.
+    private static final double WORDS = DrawingBuilder.PILL_HEIGHT + 3;
+
     private static final double BELOW = 5;
     private static final double AFTER_END = 8;
     private static final double SQUARE_PITCH = 12;
@@ -121,7 +125,7 @@ final class PartitionRow {
         return density.cellHeight()
                 + (density.hasOffsets() ? OFFSETS : 2)
                 + (lines() + marks.size()) * MarkNames.LINE
-                + wordsHeight()
+                + wordsHeight(density)
                 + BELOW;
     }
 
@@ -137,8 +141,9 @@ final class PartitionRow {
                         GROUPS_MAX);
     }
 
-    private double wordsHeight() {
-        return sheet.words() == null ? 0 : DrawingBuilder.PILL_HEIGHT;
+    /// The line above the cells.
+    double wordsHeight(Density density) {
+        return sheet.words() == null || !density.hasLineForWords() ? 0 : WORDS;
     }
 
     private Subject replica() {
@@ -197,7 +202,8 @@ final class PartitionRow {
         int columns = Math.max(1, (int) ((room.width() - before) / pitch));
         columns = isNamed ? Math.min(columns, COLUMNS_MAX) : columns;
         OffsetWindow window = new OffsetWindow(room.x() + before, pitch, first(columns), columns);
-        Box cells = new Box(room.x(), room.y(), room.width(), density.cellHeight());
+        double above = wordsHeight(density);
+        Box cells = new Box(room.x(), room.y() + above, room.width(), density.cellHeight());
         // Only a record says to which transaction it belongs.
         boolean needsRecords = isNamed || !shown.transactions().isEmpty();
         LogRow row =
@@ -236,7 +242,14 @@ final class PartitionRow {
         double top = cells.bottom() + (density.hasOffsets() ? OFFSETS : 2);
         FlowLayout.LogWords words = sheet.words();
         if (words != null) {
-            words.add(partition, drawn, new Box(room.x(), top, room.width(), wordsHeight()));
+            words.add(
+                    partition,
+                    drawn,
+                    new Box(
+                            room.x(),
+                            above > 0 ? room.y() : top,
+                            room.width(),
+                            DrawingBuilder.PILL_HEIGHT));
             sheet.drawing()
                     .sign(
                             row.id("log"),
@@ -251,10 +264,10 @@ final class PartitionRow {
                                 new Box(room.x(), cells.bottom(), room.width(), OFFSETS),
                                 SignMeaning.of(Sign.OFFSETS, Ink.ACCENT, replica()));
             }
-            top += wordsHeight();
         }
         Box lines = new Box(room.x(), top, room.width(), room.bottom() - BELOW - top);
-        MarkNames names = new MarkNames(sheet.drawing(), lines, Sheet.CARD, TextStyle.NAME);
+        MarkNames names =
+                new MarkNames(sheet.drawing(), lines, Sheet.CARD, TextStyle.NAME, sheet.taken());
         marks.forEach(mark -> draw(mark, track, names));
         readers.forEach(reader -> draw(reader, track, names));
     }

@@ -32,6 +32,9 @@ final class ProgramCard {
     /// The clients that a tip lists.
     private static final int LISTED_MAX = 8;
 
+    /// The consumers that get a line each. For more, one line has their sum.
+    private static final int READERS_MAX = 3;
+
     private final Sheet sheet;
     private final Program program;
     private final double width;
@@ -79,12 +82,7 @@ final class ProgramCard {
         } else if (group != null && group.members().size() > (sheet.words() == null ? 0 : 1)) {
             fact(say("a group of %s {consumer|consumers}", group.members().size()), Ink.MUTED);
         }
-        List<Consumed> read =
-                clients.stream().map(ClientView::consumed).filter(Objects::nonNull).toList();
-        if (!read.isEmpty() && hasAllClients()) {
-            long count = read.stream().mapToLong(Consumed::consumed).sum();
-            fact(say("has read %s", grouped(count)), Ink.MUTED);
-        }
+        addRead();
         List<Produced> sent =
                 clients.stream().map(ClientView::produced).filter(Objects::nonNull).toList();
         if (!sent.isEmpty() && hasAllClients()) {
@@ -99,6 +97,27 @@ final class ProgramCard {
         if (group != null && group.isLagKnown()) {
             fact(say("lag %s", grouped(group.totalLag())), ClientColours.ink(group));
         }
+    }
+
+    /// A lesson speaks of single consumers, such as the one that replaces another.
+    private void addRead() {
+        List<ClientView> readers =
+                clients.stream().filter(each -> each.consumed() != null).toList();
+        if (sheet.words() != null && readers.size() > 1 && readers.size() <= READERS_MAX) {
+            for (ClientView each : readers) {
+                fact(
+                        say("%s has read %s", sheet.nameOf(each.name()), grouped(read(each))),
+                        each.isHere() ? Ink.TEXT : Ink.MUTED);
+            }
+        } else if (!readers.isEmpty() && hasAllClients()) {
+            long count = readers.stream().mapToLong(ProgramCard::read).sum();
+            fact(say("has read %s", grouped(count)), Ink.MUTED);
+        }
+    }
+
+    private static long read(ClientView client) {
+        Consumed consumed = client.consumed();
+        return consumed == null ? 0 : consumed.consumed();
     }
 
     /// What the brokers have seen. Kafka Streams also writes and reads its own topics, so its

@@ -6,6 +6,7 @@ import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.DrawingInput;
 import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.draw.TakenPlaces;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.stage.content.RecordContents;
 import dev.vitrine.ui.theme.Ink;
@@ -22,6 +23,7 @@ import java.util.function.Predicate;
 /// @param words null unless it is the stage of a lesson
 record Sheet(
         DrawingBuilder drawing,
+        TakenPlaces taken,
         DrawingInput input,
         RecordContents contents,
         Findings findings,

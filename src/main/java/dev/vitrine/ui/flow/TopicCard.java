@@ -117,7 +117,13 @@ final class TopicCard {
         for (PartitionRow row : rows) {
             Box room = new Box(x + numbers, y, width, row.height(density));
             if (numbers > 0) {
-                number(row, new Box(x - 4, y, NUMBERS - 2, density.cellHeight()));
+                number(
+                        row,
+                        new Box(
+                                x - 4,
+                                y + row.wordsHeight(density),
+                                NUMBERS - 2,
+                                density.cellHeight()));
             }
             row.draw(room, pitch, density, deleted);
             y = room.bottom();

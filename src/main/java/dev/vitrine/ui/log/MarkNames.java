@@ -27,17 +27,15 @@ public final class MarkNames {
     private final Box room;
     private final Tint on;
     private final TextStyle style;
-    private final TakenPlaces taken = new TakenPlaces();
+    private final TakenPlaces taken;
     private double bottom;
 
     /// @param room for all names; its height is a multiple of [#LINE]
     /// @param on the background
-    public MarkNames(DrawingBuilder drawing, Box room, Tint on) {
-        this(drawing, room, on, TextStyle.SMALL_STRONG);
-    }
-
     /// @param style no higher than [#LINE]
-    public MarkNames(DrawingBuilder drawing, Box room, Tint on, TextStyle style) {
+    public MarkNames(
+            DrawingBuilder drawing, Box room, Tint on, TextStyle style, TakenPlaces taken) {
+        this.taken = taken;
         this.style = style;
         this.drawing = drawing;
         this.room = room;
@@ -60,6 +58,10 @@ public final class MarkNames {
         double left = isTextFirst ? signX + signWidth - width : signX;
         boolean hasSign = left >= room.x();
         Box box = hasSign ? place(left, width) : place(room.x(), textWidth);
+        if (box == null && !isTextFirst && signX + signWidth - width >= room.x()) {
+            isTextFirst = true;
+            box = place(signX + signWidth - width, width);
+        }
         if (box == null) {
             return null;
         }

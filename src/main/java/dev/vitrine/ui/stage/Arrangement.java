@@ -4,6 +4,7 @@ import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.DrawingInput;
 import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.ui.draw.TakenPlaces;
 import dev.vitrine.ui.grid.ZoomLevel;
 import dev.vitrine.ui.stage.broker.CardHeader;
 import dev.vitrine.ui.stage.broker.ReplicaShape;
@@ -42,7 +43,7 @@ sealed interface Arrangement permits CardStage, GridStage, FlowStage {
     }
 
     /// Draws the requests that wait in the network. Some of them move.
-    default void drawHeld(DrawingBuilder drawing, DrawingInput input) {}
+    default void drawHeld(DrawingBuilder drawing, DrawingInput input, TakenPlaces taken) {}
 
     /// @param pointedOut the elements of `Rings`
     default Dimming dimming(List<DrawnElement> pointedOut, List<DrawnElement> elements) {

@@ -6,6 +6,7 @@ import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.DrawingInput;
 import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.ui.draw.TakenPlaces;
 import dev.vitrine.ui.draw.TextMeasure;
 import dev.vitrine.ui.grid.GridButton;
 import dev.vitrine.ui.grid.ZoomLevel;
@@ -156,10 +157,10 @@ record CardStage(StageContent content, StageGeometry geometry, BrokerCards broke
     }
 
     @Override
-    public void drawHeld(DrawingBuilder drawing, DrawingInput input) {
+    public void drawHeld(DrawingBuilder drawing, DrawingInput input, TakenPlaces taken) {
         if (content.options().showsAll() && routes instanceof LinkLines lines) {
             new HeldFrames(lines, geometry, content.nodes(), input.selection())
-                    .draw(drawing, input, content.options());
+                    .draw(drawing, input, content.options(), taken);
         } else if (content.options().showsInternals()) {
             HeldFrames.countAt(drawing, input.snapshot().traffic(), content.brokers(), cards());
         }

@@ -83,7 +83,7 @@ record FlowStage(StageContent content) implements Arrangement {
                                 .forEach(note -> site.add(layers.placer(), note));
                     }
                 });
-        double height = flow.draw(layers.above(), input);
+        double height = flow.draw(layers.above(), layers.placer().taken(), input);
         List<DrawnElement> cards = layers.above().drawing(input.width(), height).elements();
         for (StageClient client :
                 Stream.concat(

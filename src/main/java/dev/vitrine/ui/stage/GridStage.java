@@ -17,6 +17,7 @@ import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.DrawingInput;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.draw.TakenPlaces;
 import dev.vitrine.ui.draw.TextMeasure;
 import dev.vitrine.ui.grid.Grid;
 import dev.vitrine.ui.grid.GridButton;
@@ -465,7 +466,7 @@ final class GridStage implements Arrangement {
     }
 
     @Override
-    public void drawHeld(DrawingBuilder drawing, DrawingInput input) {
+    public void drawHeld(DrawingBuilder drawing, DrawingInput input, TakenPlaces taken) {
         if (content.options().showsInternals()) {
             List<Box> cards = new ArrayList<>(cards());
             IntStream.range(0, strip.count()).mapToObj(strip::card).forEach(cards::add);

@@ -43,6 +43,7 @@ record Layers(DrawingBuilder below, DrawingBuilder above, DrawingBuilder top, Pl
                 below.drawing(width, height),
                 cards,
                 top.drawing(width, height),
+                placer.taken(),
                 arrangement,
                 highlight,
                 contents);

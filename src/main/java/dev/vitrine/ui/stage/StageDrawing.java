@@ -11,6 +11,7 @@ import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.DrawingInput;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.draw.TakenPlaces;
 import dev.vitrine.ui.draw.TextMeasure;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.stage.content.Highlight;
@@ -43,6 +44,7 @@ final class StageDrawing {
     private final Drawing below;
     private final Drawing above;
     private final Drawing top;
+    private final TakenPlaces taken;
     private final Arrangement arrangement;
     private final Highlight highlight;
     private final RecordContents contents;
@@ -58,12 +60,14 @@ final class StageDrawing {
             Drawing below,
             Drawing above,
             Drawing top,
+            TakenPlaces taken,
             Arrangement arrangement,
             Highlight highlight,
             RecordContents contents) {
         this.below = below;
         this.above = above;
         this.top = top;
+        this.taken = taken;
         this.arrangement = arrangement;
         this.highlight = highlight;
         this.contents = contents;
@@ -87,7 +91,7 @@ final class StageDrawing {
 
     /// The same with other wires and cards.
     StageDrawing with(Drawing wires, Drawing cards) {
-        return new StageDrawing(wires, cards, top, arrangement, highlight, contents);
+        return new StageDrawing(wires, cards, top, taken, arrangement, highlight, contents);
     }
 
     /// The complete drawing, with what moves at its place at a moment.
@@ -104,7 +108,7 @@ final class StageDrawing {
         }
         Drawing between = moving.drawing(input.width(), above.height());
         DrawingBuilder standing = new DrawingBuilder(measure);
-        arrangement.drawHeld(standing, input);
+        arrangement.drawHeld(standing, input, taken.with(standing));
         Pulsing.draw(standing, above.elements(), input, content().pulsingEndMs());
         if (options.lit() != null) {
             NamedElements.of(

@@ -8,10 +8,12 @@ import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.LayoutFaults;
 import dev.vitrine.ui.draw.LayoutFaults.Fault;
 import dev.vitrine.ui.draw.LayoutFaults.Kind;
+import dev.vitrine.ui.still.StageMeasure;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -54,6 +56,17 @@ class ExhibitsFitTest {
                 .as("known faults that are mended; remove them from the list")
                 .filteredOn(each -> faults.stream().noneMatch(each::matches))
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"stage-held", "stage-held-between-brokers", "stage-faults"})
+    void theWordsOfHeldFramesKeepAwayFromWires(String name) {
+        Exhibit exhibit = Fx.on(() -> Exhibits.named(name));
+        for (int[] size : SIZES) {
+            Drawing drawing = Canned.draw(Fx.on(exhibit.source()::get), exhibit, size[0], size[1]);
+
+            assertThat(new StageMeasure(drawing).faults()).isEmpty();
+        }
     }
 
     @Test

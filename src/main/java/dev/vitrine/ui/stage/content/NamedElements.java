@@ -26,9 +26,6 @@ public record NamedElements(Reference reference, List<DrawnElement> elements) {
     /// The smallest width and height of such an element, in pixels of the screen.
     public static final double SIDE_MIN = 14;
 
-    private static final String FEWER =
-            "Use fewer brokers, partitions or groups, or shorter names.";
-
     private static final double RING_GAP = 3;
     private static final double RING_RADIUS = 8;
     private static final double RING_WIDTH = 2.5;
@@ -133,12 +130,21 @@ public record NamedElements(Reference reference, List<DrawnElement> elements) {
     /// @param all the elements of the drawing
     public String advice(List<DrawnElement> all) {
         Sign sign = reference.sign();
+        boolean lacksBrokers =
+                all.stream()
+                        .noneMatch(each ->
+                                each.role() == DrawnElement.Role.BROKER
+                                        || each.role() == DrawnElement.Role.REPLICA);
+        String fewer =
+                lacksBrokers
+                        ? "Use fewer partitions, topics or groups."
+                        : "Use fewer brokers, partitions or groups, or shorter names.";
         for (DrawnElement each : all) {
             if (each.value() instanceof Dropped(SignMeaning meaning, Dropped.Cause cause)
                     && meaning.sign() == sign
                     && reference.subjects().stream().allMatch(meaning::isAbout)) {
                 return switch (cause) {
-                    case NO_ROOM -> "It has no room. " + FEWER;
+                    case NO_ROOM -> "It has no room. " + fewer;
                     case NOT_IN_GRID ->
                             "This cluster needs the grid, which lacks this sign. Use one broker or"
                                     + " one partition, or refer to another sign.";
@@ -153,7 +159,7 @@ public record NamedElements(Reference reference, List<DrawnElement> elements) {
                                         .anyMatch(meaning ->
                                                 meaning != null && meaning.isAbout(thing)));
         if (!elements.isEmpty() && reference.offsets() == null) {
-            return FEWER;
+            return fewer;
         }
         if (sign == null || !areThere) {
             return "What it names does not exist at this moment, or has no room. Refer to it after"
@@ -169,7 +175,8 @@ public record NamedElements(Reference reference, List<DrawnElement> elements) {
                     + " record, or name newer or fewer ones.";
         }
         return "The sign is %s. It is drawn only while it is true. Wait for it, and refer to it in explain. If it is at old records, name their offsets."
-                .formatted(sign.meaning());
+                        .formatted(sign.meaning())
+                + (lacksBrokers ? " A picture without brokers has fewer signs than the grid." : "");
     }
 
     private long firstMissing(Range wanted) {

@@ -1,19 +1,17 @@
 package dev.vitrine.ui.stage.row;
 
-import static dev.vitrine.text.Texts.say;
-
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
-import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.log.OffsetWindow;
 import dev.vitrine.ui.stage.content.Reader;
 import dev.vitrine.ui.stage.content.Readings;
+import dev.vitrine.ui.stage.content.StageContent;
+import dev.vitrine.ui.stage.rule.Continuation;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
-import dev.vitrine.workload.ledger.GroupPosition;
 
 import org.jspecify.annotations.Nullable;
 
@@ -21,9 +19,7 @@ import java.util.List;
 
 /// Shows where a group last continued after a break, and why there: a dashed line before the first
 /// record after the break, with words.
-///
-/// @param knowsCommits whether the words may speak of the committed offset
-record ContinuedMark(SignLines lines, Readings readings, boolean knowsCommits) {
+record ContinuedMark(SignLines lines, Readings readings, StageContent content) {
     private static final double GAP = 5;
     private static final double WIDTH = 1.5;
 
@@ -35,14 +31,14 @@ record ContinuedMark(SignLines lines, Readings readings, boolean knowsCommits) {
     }
 
     private boolean draw(@Nullable Box line) {
-        Readings.Break last = readings.lastBreak();
+        Continuation last = Continuation.of(readings, lines.log().row(), content);
         OffsetWindow window = lines.track().window();
-        if (last == null || line == null || isOutdated() || !window.shows(readings.began(last))) {
+        if (last == null || line == null || !window.shows(last.offset())) {
             return false;
         }
-        long offset = readings.began(last);
+        long offset = last.offset();
         double x = window.edge(offset);
-        for (String text : texts(last)) {
+        for (String text : last.forms()) {
             double width = lines.drawing().width(text, TextStyle.STRONG);
             for (double left : List.of(x + GAP, x - GAP - width)) {
                 Box box = SignLines.in(line, left, width);
@@ -53,45 +49,6 @@ record ContinuedMark(SignLines lines, Readings readings, boolean knowsCommits) {
             }
         }
         return false;
-    }
-
-    /// After a reset the group will continue elsewhere.
-    private boolean isOutdated() {
-        return readings.reader().group().past().resets().rewinds().stream()
-                .anyMatch(each -> each.id().equals(lines.log().row().log().id()));
-    }
-
-    /// From the longest to the shortest.
-    private List<String> texts(Readings.Break last) {
-        String offset = NumberFormats.grouped(readings.began(last));
-        String place =
-                knowsCommits && readings.beganAtCommit(last) ? say("committed %s", offset) : offset;
-        String name = lines.nameOf(last.after().consumer());
-        Reader reader = readings.reader();
-        if (new GroupPosition(reader.reads(), reader.knownFrom()).endsLate(reader.committed())) {
-            String other = lines.nameOf(last.before().consumer());
-            return List.of(
-                    say("done twice: first by %s, then too late by %s", other, name),
-                    say("%s finished it too late", name),
-                    say("too late"));
-        }
-        if (last.changesMember()) {
-            return List.of(
-                    say("%s took over at %s", name, place),
-                    say("taken over at %s", place),
-                    say("taken over at %s", offset));
-        }
-        if (last.isRestart() && lines.log().row().isCompacted() && readings.passesDeleted(last)) {
-            return List.of(say("%s went on after the gap", name), say("after the gap"));
-        }
-        if (last.isRestart()) {
-            return List.of(
-                    say("%s restarted at %s", name, place),
-                    say("restarted at %s", place),
-                    say("restarted at %s", offset));
-        }
-        return List.of(
-                last.goesBack() ? say("went back to %s", offset) : say("jumped to %s", offset));
     }
 
     private void paint(String text, Box box, long offset) {

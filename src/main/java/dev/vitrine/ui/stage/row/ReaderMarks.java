@@ -10,6 +10,7 @@ import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.log.Cell;
 import dev.vitrine.ui.log.LogDrawing;
 import dev.vitrine.ui.log.LogTrack;
@@ -117,11 +118,7 @@ record ReaderMarks(StageContent content, RecordContents contents, SignLines line
                                         lines.log().row().log().id())))) {
             placer.add(
                     content.names(Sign.CONTINUED),
-                    new ContinuedMark(
-                                    lines,
-                                    readings,
-                                    content.options().explains(Term.COMMITTED_OFFSET))
-                            ::draw);
+                    new ContinuedMark(lines, readings, content)::draw);
         }
         boolean isNamed =
                 content.names(
@@ -229,7 +226,12 @@ record ReaderMarks(StageContent content, RecordContents contents, SignLines line
         LogTrack track = lines.track();
         Box room = new Box(track.box().x(), line.y(), track.box().width(), MarkNames.LINE);
         Box box =
-                new MarkNames(lines.drawing(), room, track.on())
+                new MarkNames(
+                                lines.drawing(),
+                                room,
+                                track.on(),
+                                TextStyle.SMALL_STRONG,
+                                lines.taken())
                         .write(
                                 track.cell(log.lastStableOffset()).centreX(),
                                 MarkNames.HERE,

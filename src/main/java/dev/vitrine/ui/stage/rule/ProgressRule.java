@@ -3,10 +3,12 @@ package dev.vitrine.ui.stage.rule;
 import static dev.vitrine.text.Texts.say;
 import static dev.vitrine.ui.draw.NumberFormats.grouped;
 
+import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.log.Cell;
+import dev.vitrine.ui.log.LogRow;
 import dev.vitrine.ui.sign.Note;
 import dev.vitrine.ui.sign.Note.Look;
 import dev.vitrine.ui.stage.content.Reader;
@@ -29,15 +31,19 @@ final class ProgressRule implements SignRule {
         if (!content.isFocused()) {
             return;
         }
+        boolean hasTopics = content.picture() == Lesson.Picture.TOPICS;
         List<Readings> groups = replica.readings(notes.contents());
         for (Readings group : groups) {
             if (isNamed(replica, group, notes, Sign.START)) {
                 began(replica, group, notes);
             }
-            // The cards have a line of their own for each group, with these marks. In the grid the
+            // The cards have a line of their own for each group, with these marks. Elsewhere the
             // groups share one.
-            if (content.joinsBrokers() && isNamed(replica, group, notes, Sign.LAG)) {
-                waiting(replica, group, notes);
+            if ((content.joinsBrokers() || hasTopics) && isNamed(replica, group, notes, Sign.LAG)) {
+                waiting(replica, group, hasTopics ? Look.FRAME : Look.BRACKET, notes);
+            }
+            if (hasTopics) {
+                continued(replica, group, notes);
             }
             boolean explainsStep =
                     content.joinsBrokers()
@@ -52,7 +58,7 @@ final class ProgressRule implements SignRule {
                                     Sign.ABORTED,
                                     Sign.RECORDS);
             if (explainsStep
-                    || (content.isGrid()
+                    || ((content.isGrid() || hasTopics)
                             && isNamed(replica, group, notes, Sign.READ, Sign.POSITION))) {
                 Notes.runs(group.cells(), cell -> read(replica, group, cell, notes))
                         .forEach(notes::addIfRoom);
@@ -60,7 +66,7 @@ final class ProgressRule implements SignRule {
         }
     }
 
-    private static void waiting(ShownReplica replica, Readings group, Notes notes) {
+    private static void waiting(ShownReplica replica, Readings group, Look look, Notes notes) {
         Reader reader = group.reader();
         long end = replica.partition().highWatermark();
         if (reader.committed() >= 0 && reader.committed() < end) {
@@ -68,9 +74,28 @@ final class ProgressRule implements SignRule {
                     replica.note(
                                     "waiting-" + reader.group().name(),
                                     reader.meaning(Sign.LAG, reader.textInk(), replica.subject()),
-                                    Look.BRACKET,
+                                    look,
                                     say("lag %s", grouped(end - reader.committed())))
                             .over(reader.committed(), end));
+        }
+    }
+
+    private static void continued(ShownReplica replica, Readings group, Notes notes) {
+        LogRow row = replica.row();
+        Continuation last = row == null ? null : Continuation.of(group, row, notes.content());
+        if (last != null) {
+            Reader reader = group.reader();
+            notes.addIfNamed(
+                    replica.note(
+                                    "continued-" + reader.group().name(),
+                                    reader.meaning(
+                                                    Sign.CONTINUED,
+                                                    reader.textInk(),
+                                                    replica.subject())
+                                            .at(last.offset(), last.offset() + 1),
+                                    Look.PILL,
+                                    last.forms().toArray(String[]::new))
+                            .before(last.offset()));
         }
     }
 

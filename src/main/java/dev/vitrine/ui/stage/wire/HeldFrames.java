@@ -113,7 +113,9 @@ public record HeldFrames(
         return say("%s {message|messages}", count);
     }
 
-    public void draw(DrawingBuilder drawing, DrawingInput input, StageOptions options) {
+    /// @param taken for this frame
+    public void draw(
+            DrawingBuilder drawing, DrawingInput input, StageOptions options, TakenPlaces taken) {
         FrameTraffic traffic = input.snapshot().traffic();
         List<Swallowed> swallowed =
                 traffic.swallowed().stream()
@@ -128,7 +130,7 @@ public record HeldFrames(
                         .filter(each -> !each.isHeld() || !hasSign(each, options))
                         .toList();
         if (!waiting.isEmpty() || !swallowed.isEmpty()) {
-            new Layer(drawing, input, waiting, swallowed, options.isLesson()).draw();
+            new Layer(drawing, input, waiting, swallowed, options.isLesson(), taken).draw();
         }
     }
 
@@ -221,19 +223,22 @@ public record HeldFrames(
         private final Map<Ends, List<Held>> queues = new LinkedHashMap<>();
         private final LinkPaths paths;
         private final boolean isLesson;
-
-        /// The boxes that are taken: nothing is drawn over them.
-        private final TakenPlaces taken = new TakenPlaces();
+        private final TakenPlaces taken;
 
         /// Frames without a place on a wire, by the broker at which they wait.
         private final Map<Integer, List<Held>> without = new TreeMap<>();
+
+        /// They come last, so that they keep away from all rings and lines.
+        private final List<Runnable> labels = new ArrayList<>();
 
         Layer(
                 DrawingBuilder drawing,
                 DrawingInput input,
                 List<Held> waiting,
                 List<Swallowed> swallowed,
-                boolean isLesson) {
+                boolean isLesson,
+                TakenPlaces taken) {
+            this.taken = taken;
             this.isLesson = isLesson;
             this.drawing = drawing;
             this.input = input;
@@ -258,6 +263,7 @@ public record HeldFrames(
             });
             without.forEach(this::atCard);
             swallowed.forEach(this::swallowed);
+            labels.forEach(Runnable::run);
         }
 
         private void leaveAtCard(Held frame) {
@@ -287,7 +293,7 @@ public record HeldFrames(
             drawing.add(new Shape.Line(x - 3, y - 3, x + 3, y + 3, PEN, ink));
             drawing.add(new Shape.Line(x - 3, y + 3, x + 3, y - 3, PEN, ink));
             taken.reserve(box);
-            write("dropped", at, TextStyle.SMALL_STRONG, Ink.DANGER_TEXT);
+            labels.add(() -> write(say("dropped"), at, TextStyle.SMALL_STRONG, Ink.DANGER_TEXT));
             drawing.add(
                     new DrawnElement(
                             "swallowed-" + frame.frame(),
@@ -309,7 +315,7 @@ public record HeldFrames(
 
         private boolean isSeenAt(Point at) {
             Box box = around(at, RADIUS + 2);
-            return isFree(box) && isInGap(box);
+            return taken.hasOnlyLines(box) && isInGap(box);
         }
 
         // ---- a queue ---------------------------------------------------------------------------
@@ -356,15 +362,11 @@ public record HeldFrames(
             double least = margin + (isLast ? 0 : step * 1.4);
             double first = Math.min(preferredShare, 1 - margin);
             for (double share = first; share >= least - 1e-9; share -= step / 4) {
-                if (isFree(around(path.at(share), RADIUS + 2))) {
+                if (taken.hasOnlyLines(around(path.at(share), RADIUS + 2))) {
                     return share;
                 }
             }
             return Double.NaN;
-        }
-
-        private boolean isFree(Box box) {
-            return taken.isFree(box);
         }
 
         private static Box around(Point at, double reach) {
@@ -443,21 +445,22 @@ public record HeldFrames(
 
         /// The API of a queue's first frame, if there is free room.
         private void name(Held frame, Point at) {
-            write(Fault.apiName(frame.apiKey()), at, TextStyle.SMALL, Ink.TEXT);
+            labels.add(() -> write(Fault.apiName(frame.apiKey()), at, TextStyle.SMALL, Ink.TEXT));
         }
 
-        private void write(String words, Point at, TextStyle style, Ink ink) {
-            double width = drawing.width(words, style);
+        /// Above, below or beside a ring.
+        private void write(String text, Point at, TextStyle style, Ink ink) {
+            double width = drawing.width(text, style);
             double height = style.height();
-            for (int side : new int[] {-1, 1}) {
-                double y = at.y() + side * (RADIUS + LABEL_AIR + height / 2);
-                Box box = new Box(at.x() - width / 2, y - height / 2, width, height);
-                if (isInGap(box) && isFree(box)) {
-                    drawing.label(box.x(), y, words, style, ink, ON);
-                    taken.reserve(box);
-                    return;
-                }
-            }
+            double reach = RADIUS + LABEL_AIR;
+            Stream.of(
+                            new Box(at.x() - width / 2, at.y() - reach - height, width, height),
+                            new Box(at.x() - width / 2, at.y() + reach, width, height),
+                            new Box(at.x() + reach, at.y() - height / 2, width, height),
+                            new Box(at.x() - reach - width, at.y() - height / 2, width, height))
+                    .filter(box -> isInGap(box) && taken.isFree(box))
+                    .findFirst()
+                    .ifPresent(box -> drawing.label(box.x(), box.centreY(), text, style, ink, ON));
         }
 
         /// Whether it lies between the columns.
@@ -490,7 +493,7 @@ public record HeldFrames(
                             Math.round(at.y() - COUNT_HEIGHT / 2),
                             width,
                             COUNT_HEIGHT);
-            if (isFree(box) && isInGap(box)) {
+            if (taken.hasOnlyLines(box) && isInGap(box)) {
                 count(box, "frames-" + key(ends), words, rest);
             } else {
                 rest.forEach(this::leaveAtCard);

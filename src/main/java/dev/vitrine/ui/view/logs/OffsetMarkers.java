@@ -7,6 +7,7 @@ import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.NumberFormats;
+import dev.vitrine.ui.draw.TakenPlaces;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.log.LogMark;
 import dev.vitrine.ui.log.MarkNames;
@@ -80,7 +81,8 @@ final class OffsetMarkers {
                         + OVERHANG
                         + drawing.width(MarkNames.HERE, TextStyle.MONO) / 2;
         Box room = new Box(window.x() - OVERHANG, top, width, LINES_MAX * MarkNames.LINE);
-        MarkNames names = new MarkNames(drawing, room, ground);
+        MarkNames names =
+                new MarkNames(drawing, room, ground, TextStyle.SMALL_STRONG, new TakenPlaces());
         int leftOut = 0;
         for (Item item : items) {
             leftOut += write(item, names) ? 0 : 1;

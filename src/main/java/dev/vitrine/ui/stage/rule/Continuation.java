@@ -1,0 +1,67 @@
+package dev.vitrine.ui.stage.rule;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Term;
+import dev.vitrine.ui.draw.NumberFormats;
+import dev.vitrine.ui.log.LogRow;
+import dev.vitrine.ui.stage.content.Reader;
+import dev.vitrine.ui.stage.content.Readings;
+import dev.vitrine.ui.stage.content.StageContent;
+import dev.vitrine.workload.ledger.GroupPosition;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+
+/// Where a group last continued in a log after a break, and why there.
+///
+/// @param offset of the first record after the break
+/// @param forms the longest first
+public record Continuation(long offset, List<String> forms) {
+    /// Null without a break, and after a reset: then the group will continue elsewhere.
+    public static @Nullable Continuation of(Readings readings, LogRow row, StageContent content) {
+        Readings.Break last = readings.lastBreak();
+        boolean isReset =
+                readings.reader().group().past().resets().rewinds().stream()
+                        .anyMatch(each -> each.id().equals(row.log().id()));
+        return last == null || isReset
+                ? null
+                : new Continuation(readings.began(last), forms(readings, last, row, content));
+    }
+
+    private static List<String> forms(
+            Readings readings, Readings.Break last, LogRow row, StageContent content) {
+        String offset = NumberFormats.grouped(readings.began(last));
+        String place =
+                content.options().explains(Term.COMMITTED_OFFSET) && readings.beganAtCommit(last)
+                        ? say("committed %s", offset)
+                        : offset;
+        String name = content.nameOf(last.after().consumer());
+        Reader reader = readings.reader();
+        if (new GroupPosition(reader.reads(), reader.knownFrom()).endsLate(reader.committed())) {
+            String other = content.nameOf(last.before().consumer());
+            return List.of(
+                    say("done twice: first by %s, then too late by %s", other, name),
+                    say("%s finished it too late", name),
+                    say("too late"));
+        }
+        if (last.changesMember()) {
+            return List.of(
+                    say("%s took over at %s", name, place),
+                    say("taken over at %s", place),
+                    say("taken over at %s", offset));
+        }
+        if (last.isRestart() && row.isCompacted() && readings.passesDeleted(last)) {
+            return List.of(say("%s went on after the gap", name), say("after the gap"));
+        }
+        if (last.isRestart()) {
+            return List.of(
+                    say("%s restarted at %s", name, place),
+                    say("restarted at %s", place),
+                    say("restarted at %s", offset));
+        }
+        return List.of(
+                last.goesBack() ? say("went back to %s", offset) : say("jumped to %s", offset));
+    }
+}
