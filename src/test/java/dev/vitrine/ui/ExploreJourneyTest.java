@@ -359,7 +359,7 @@ final class ExploreJourneyTest {
     private static void awaitThirdCook(OpenWindow open) {
         awaitSentence(
                 open, "cook3 joined the group kitchen, so its partitions were shared out again.");
-        awaitText(open, "from cook\\d");
+        awaitText(open, "taken from cook\\d");
         Await.until("its card", () -> member(open, "cook3") != null);
     }
 

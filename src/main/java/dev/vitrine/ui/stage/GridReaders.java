@@ -130,6 +130,34 @@ record GridReaders(
 
     // ---- a column ------------------------------------------------------------------------------
 
+    /// Free play marks the partitions that have just moved. A lesson marks them in the step that
+    /// starts or ends a member.
+    private Map<TopicPartition, String> formerOwners(GroupView group) {
+        if (!options().isLesson()) {
+            return content.traces().formerOwners(group);
+        }
+        Map<TopicPartition, String> moved = Traces.lastFormerOwners(group);
+        boolean isOfStep =
+                options().actions().stream()
+                        .anyMatch(action ->
+                                switch (action) {
+                                    case Action.StartConsumer(var plan) ->
+                                            group.members().stream()
+                                                    .anyMatch(each ->
+                                                            each.clientId().equals(plan.name())
+                                                                    && each.assignment().stream()
+                                                                            .anyMatch(
+                                                                                    moved
+                                                                                            ::containsKey));
+                                    case Action.StopClient stop ->
+                                            moved.containsValue(stop.client());
+                                    case Action.CrashClient crash ->
+                                            moved.containsValue(crash.client());
+                                    default -> false;
+                                });
+        return isOfStep && !content.names(Sign.CONTINUED) ? moved : Map.of();
+    }
+
     private Readers group(String name, List<StageClient> clients) {
         GroupView group = content.snapshot().group(name);
         Ink ink = group == null ? Ink.MUTED : ClientColours.ink(group);
@@ -167,8 +195,7 @@ record GridReaders(
                 .filter(it -> it.member() == null)
                 .forEach(it -> topics.addAll(it.topics()));
         plans.forEach(plan -> topics.addAll(plan.topics()));
-        Map<TopicPartition, String> former =
-                group == null ? Map.of() : content.traces().formerOwners(group);
+        Map<TopicPartition, String> former = group == null ? Map.of() : formerOwners(group);
         Map<TopicPartition, Reading> rows = new LinkedHashMap<>();
         for (PartitionView partition : content.partitions()) {
             TopicPartition id = partition.id();
@@ -558,7 +585,8 @@ record GridReaders(
                             "moved" + at,
                             Look.FILLED_PILL,
                             SignMeaning.of(Sign.NOTE, Ink.ACCENT, about.getFirst()),
-                            say("from %s", formerOwner),
+                            say("taken from %s", content.nameOf(formerOwner)),
+                            say("took over"),
                             say("new")));
         }
         return new Reading(

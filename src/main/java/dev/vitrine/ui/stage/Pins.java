@@ -19,6 +19,7 @@ import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 
 import java.util.List;
+import java.util.Optional;
 
 /// Draws the words that a lesson pins to things, on top of a finished drawing. The player passes a
 /// pin on only when the facts of its step hold.
@@ -65,7 +66,8 @@ final class Pins {
             boolean isLog = first.role() == DrawnElement.Role.REPLICA;
             Box box =
                     pin.offsets() == null
-                            ? callout.draw(thing, isLog, text, Ink.ACCENT)
+                            ? written(text, thing, stage)
+                                    .orElseGet(() -> callout.draw(thing, isLog, text, Ink.ACCENT))
                             : callout.drawAtRecords(thing, text, Ink.ACCENT);
             drawing.sign(
                     "pin-" + i,
@@ -73,6 +75,14 @@ final class Pins {
                     box,
                     new SignMeaning(Sign.PIN, pin.subjects(), pin.offsets(), Ink.ACCENT));
         }
+    }
+
+    /// Where a thing has the word already.
+    private static Optional<Box> written(String word, Box thing, Drawing stage) {
+        return stage.labels().stream()
+                .filter(label -> label.text().equalsIgnoreCase(word) && thing.contains(label.box()))
+                .map(label -> label.box().inset(-FRAME))
+                .findFirst();
     }
 
     /// Of several replicas, the leader stands for the partition.

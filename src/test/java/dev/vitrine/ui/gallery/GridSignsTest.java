@@ -44,6 +44,7 @@ class GridSignsTest {
     private final ClusterScript script = new ClusterScript();
     private final List<Reference> references = new ArrayList<>();
     private final List<Action> turn = new ArrayList<>();
+    private final List<Action> actions = new ArrayList<>();
     private final CannedRecords records = new CannedRecords();
     private @Nullable StepNeeds needs;
     private double width = 1_150;
@@ -81,7 +82,8 @@ class GridSignsTest {
         stage.setContents(records);
         stage.setNeeds(needs);
         stage.setNarrow(width < 960);
-        stage.setOptions(new StageOptions(true, EnumSet.allOf(Term.class), turn, references, null));
+        stage.setOptions(
+                new StageOptions(true, EnumSet.allOf(Term.class), turn, actions, references, null));
         Drawing drawing =
                 Canned.draw(
                         stage,
@@ -158,6 +160,57 @@ class GridSignsTest {
         assertThat(element("pin-0").text()).isEqualTo("it");
         assertThat(pin.centreX()).isBetween(cell.x(), cell.right());
         assertThat(pin.inset(-10).overlaps(cell)).isTrue();
+    }
+
+    @Test
+    void aPinnedWordThatItsThingHasAlreadyIsNotWrittenTwice() {
+        List<Target> ben = List.of(new Target.OfThing(new Subject.OfClient("ben")));
+        references.add(new Reference("", "Ben", "", true, "pin", Sign.PIN, ben, null));
+
+        assertThat(covers("ben", "pin-0")).isTrue();
+        assertThat(draw().labels())
+                .filteredOn(label -> label.box().x() > element("client-ben").bounds().x())
+                .extracting(Shape.Label::text)
+                .doesNotContain("Ben");
+    }
+
+    @Test
+    void aRowNamesItsFormerOwnerInTheStepThatEndsThatMember() {
+        script.connect("cem", 1, "");
+        script.connect("dora", 1, "");
+        Event.GroupMember dora = ClusterScript.member("dora", "orders", 2);
+        script.group(
+                1,
+                "bar",
+                "classic",
+                "Stable",
+                1,
+                "range",
+                List.of(ClusterScript.member("cem", "orders", 0, 1), dora));
+        script.pass(1_000);
+        script.group(
+                1,
+                "bar",
+                "classic",
+                "PreparingRebalance",
+                1,
+                "range",
+                List.of(ClusterScript.member("cem", "orders", 0, 1)));
+        script.pass(1_000);
+        script.group(
+                1,
+                "bar",
+                "classic",
+                "Stable",
+                2,
+                "range",
+                List.of(ClusterScript.member("cem", "orders", 0, 1, 2)));
+        assertThat(draw().element("moved-orders-2-bar")).isNull();
+
+        actions.add(new Action.StopClient("dora"));
+
+        assertThat(element("moved-orders-2-bar").text()).isEqualTo("taken from dora");
+        assertThat(draw().element("moved-orders-1-bar")).isNull();
     }
 
     @Test

@@ -68,9 +68,11 @@ final class ReferenceCheckTest {
     @ValueSource(
             strings = {
                 "atomic-transfers",
+                "broker-failure",
                 "broker-maintenance",
                 "dead-letters",
                 "min-isr",
+                "pipeline",
                 "poison-booking",
                 "replay-after-bug",
                 "scale-group",

@@ -161,11 +161,11 @@ public record Replication(StageContent content, PartitionView partition) {
     public Range missing(ReplicaView log) {
         boolean isNews = !partition.isr().contains(log.node()) || isStopped(log.node());
         boolean isShown =
-                followers().contains(log.node())
-                        && (isNamed(Sign.BEHIND, log.node())
-                                || (isNews
-                                        && (content.options().explains(Term.FOLLOWER)
-                                                || content.options().explains(Term.ISR))));
+                (isNamed(Sign.BEHIND, log.node()) && partition.replicas().contains(log.node()))
+                        || (followers().contains(log.node())
+                                && isNews
+                                && (content.options().explains(Term.FOLLOWER)
+                                        || content.options().explains(Term.ISR)));
         return new Range(
                 log.logEndOffset(), Math.max(log.logEndOffset(), isShown ? partition.logEnd() : 0));
     }

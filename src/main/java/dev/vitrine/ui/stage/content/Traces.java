@@ -63,11 +63,15 @@ public final class Traces {
         return hasRebalanced(group) ? formerOwners(group, this::isFresh) : Map.of();
     }
 
-    /// Whether the last rebalance, however long ago, moved other partitions and not this one.
-    public static boolean hasStayed(GroupView group, TopicPartition id) {
+    /// The same for the last rebalance, however long ago.
+    public static Map<TopicPartition, String> lastFormerOwners(GroupView group) {
         List<GroupHistory.Rebalance> all = group.past().rebalances();
-        Map<TopicPartition, String> moved =
-                formerOwners(group, atMs -> !all.isEmpty() && atMs >= all.getLast().fromMs());
+        return formerOwners(group, atMs -> !all.isEmpty() && atMs >= all.getLast().fromMs());
+    }
+
+    /// Whether the last rebalance moved other partitions and not this one.
+    public static boolean hasStayed(GroupView group, TopicPartition id) {
+        Map<TopicPartition, String> moved = lastFormerOwners(group);
         return !moved.isEmpty() && !moved.containsKey(id);
     }
 

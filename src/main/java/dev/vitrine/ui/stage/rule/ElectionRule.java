@@ -42,8 +42,9 @@ final class ElectionRule implements SignRule {
             if (led
                     && !replica.isLeader()
                     && notes.explains(Term.LEADER)
-                    && notes.content().partitions().size() > 1) {
-                notes.addIfWanted(
+                    && notes.content().partitions().size() > 1
+                    && notes.content().wants(Sign.TOOK_OVER, Sign.LEADER)) {
+                notes.add(
                         replica.note(
                                 "was-leader",
                                 SignMeaning.of(Sign.TOOK_OVER, Ink.DEAD_TEXT, replica.subject()),

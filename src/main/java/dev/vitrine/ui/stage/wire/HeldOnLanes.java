@@ -65,7 +65,8 @@ public record HeldOnLanes(
         }
     }
 
-    /// It comes from the right. A held one has its barrier before it, and a refusal behind it.
+    /// It comes from the right. Only a held one has a barrier: a refused request has reached its
+    /// leader.
     private void answer(Exchange exchange, Box lane) {
         boolean isRefused = exchange.kind() == Exchange.Kind.REFUSED;
         String word = isRefused ? say("refused") : exchange.answer(content.options());
@@ -74,11 +75,10 @@ public record HeldOnLanes(
         double left = lane.right() - width - AIR;
         if (!word.isEmpty() && left - AIR / 2 >= lane.x() && taken.hasNoText(lane)) {
             drawing.pill(left + width / 2, lane.centreY(), text, exchange.answerInk(), true);
-            double barX = isRefused ? left + width + AIR / 2 : left - AIR / 2;
-            LineMarks.bar(
-                    drawing,
-                    LineMarks.barAt(barX, lane.centreY(), lane.height()),
-                    isRefused ? exchange.answerInk() : exchange.barrierInk());
+            if (!isRefused) {
+                Box bar = LineMarks.barAt(left - AIR / 2, lane.centreY(), lane.height());
+                LineMarks.bar(drawing, bar, exchange.barrierInk());
+            }
         }
     }
 }
