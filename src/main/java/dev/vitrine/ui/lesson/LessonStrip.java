@@ -402,7 +402,7 @@ final class LessonStrip extends Strip {
             grid.setId("answers");
             return grid;
         }
-        number.setPromptText(say("A number"));
+        number.setPromptText(say("Type a number"));
         number.setAccessibleText(asked.text());
         return number;
     }

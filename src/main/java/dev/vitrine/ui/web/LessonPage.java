@@ -286,7 +286,7 @@ public final class LessonPage {
                         say("The right answer: %s", "{0}"))
                 .empty("div", "id", "choices", "role", "group", "aria-label", say("Answers"))
                 .open("label", "id", "typing")
-                .words(say("A number"))
+                .words(say("Type a number"))
                 .open("input", "id", "number", "type", "number", "placeholder", " ")
                 .close("label");
         ending(html, course);
