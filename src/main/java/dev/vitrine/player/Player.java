@@ -366,7 +366,19 @@ public final class Player implements AutoCloseable {
                     audience);
         }
         Step begun = step.withValues(observer.facts());
-        refer(begun, begun, Set.of(Sign.PIN, Sign.RECORDS), audience);
+        // During a prediction, a broker's answer on the stage would be that of an earlier step.
+        boolean hidesAnswer =
+                begun.question() != null
+                        && !begun.actions().isEmpty()
+                        && begun.guidance().references().stream()
+                                .anyMatch(each -> each.sign() == Sign.ANSWER);
+        refer(
+                begun,
+                begun,
+                hidesAnswer
+                        ? Set.of(Sign.PIN, Sign.RECORDS, Sign.ANSWER)
+                        : Set.of(Sign.PIN, Sign.RECORDS),
+                audience);
         if (!begun.narration().isEmpty()) {
             audience.onNarration(begun.narration());
         }
@@ -377,6 +389,9 @@ public final class Player implements AutoCloseable {
         if (asked != null) {
             answer = audience.awaitAnswer(asked);
             log(new ActionLog.Answer(cluster.clock().nowMs(), answer));
+        }
+        if (hidesAnswer) {
+            refer(begun, begun, Set.of(Sign.PIN, Sign.RECORDS), audience);
         }
         actAndCheck(begun, audience);
         if (question != null && asked != null && !repairs.hasGivenUp() && !observer.isMeasuring()) {

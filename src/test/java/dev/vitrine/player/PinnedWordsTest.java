@@ -31,7 +31,10 @@ final class PinnedWordsTest {
 
     /// The phrases that the audience gets, for each time that it gets some.
     private static List<List<String>> play(String fact) throws InterruptedException {
-        Lesson lesson = Objects.requireNonNull(read("explain", fact).lesson());
+        return play(Objects.requireNonNull(read("explain", fact).lesson()));
+    }
+
+    private static List<List<String>> play(Lesson lesson) throws InterruptedException {
         List<List<String>> phrases = new ArrayList<>();
         try (Player player =
                 Player.open(lesson, lesson.timings(), new EventHub(), config -> config)) {
@@ -52,6 +55,30 @@ final class PinnedWordsTest {
 
         assertThat(phrases.getFirst()).containsExactly("It");
         assertThat(phrases.getLast()).containsExactly("It", "alive");
+    }
+
+    @Test
+    void aBrokersAnswerComesAfterThePrediction() throws InterruptedException {
+        String text =
+                """
+                {"title": "t", "summary": "s",
+                 "topology": {"brokers": 1, "topics": [{"name": "orders"}],
+                   "producers": [{"name": "shop", "topic": "orders"}]},
+                 "chapters": [{"title": "c", "steps": [
+                   {"narrate": "The [shop](shop) sends.",
+                    "ask": {"question": "How many?", "number": "acknowledged(shop)"},
+                    "act": [{"send": {"producer": "shop", "records": 1}}],
+                    "wait": [{"until": "acknowledged(shop) == 1"}],
+                    "explain": "It is [stored](answer: shop)."}]}]}
+                """;
+
+        List<List<String>> phrases =
+                play(
+                        Objects.requireNonNull(
+                                LessonValidator.read(Path.of("a.json"), text).lesson()));
+
+        assertThat(phrases.getFirst()).containsExactly("shop");
+        assertThat(phrases.getLast()).containsExactly("shop", "stored");
     }
 
     @Test

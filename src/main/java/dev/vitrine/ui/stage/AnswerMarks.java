@@ -83,6 +83,10 @@ public final class AnswerMarks {
             List<Box> boxes = boxes(spot, stage.elements());
             for (int part = 0; part < boxes.size(); part++) {
                 Box ring = clearOfWords(spot, boxes.get(part));
+                if (spot.isOffset()) {
+                    // A line of the ground makes the dashes visible on a filled cell.
+                    ring(ring.inset(1), Ink.CARD, MARKED_WIDTH + 1, Shape.Dash.SOLID);
+                }
                 ring(ring, Ink.ACCENT, OFFERED_WIDTH, Shape.Dash.DASHED);
                 button(spot, index, part, boxes.get(part).union(ring));
             }
