@@ -29,7 +29,10 @@ record CellNames(
     /// Left free in a cell, for both sides together.
     private static final double AIR = 3;
 
-    private static final Pattern NUMBERED = Pattern.compile(".{1,80}[-_.]0*(\\d{2,12})");
+    /// The group is a number without its leading zeros, or an id such as `a91f`.
+    private static final Pattern NUMBERED =
+            Pattern.compile(
+                    ".{1,80}[-_.](?:0*(?=\\d{2,12}$))?(\\d{2,12}|(?=[a-zA-Z]*\\d)\\p{Alnum}{3,12})");
 
     /// A cell with room for this goes on after the first word that differs.
     private static final String WIDE = "0".repeat(12);

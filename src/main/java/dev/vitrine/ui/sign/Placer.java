@@ -184,7 +184,16 @@ public final class Placer {
                         && !text.equals(note.forms().getLast())) {
                     continue;
                 }
-                width = Math.max(width, cells.width());
+                // In a full line a bracket ends just before its neighbour or a wire.
+                double own = width;
+                double full = Math.max(own, cells.width());
+                boolean isFree =
+                        look == Look.BAR
+                                || places.stream()
+                                        .anyMatch(place ->
+                                                find(place, full, look.style().height())
+                                                        .isPresent());
+                width = isFree ? full : Math.max(own, cells.width() - 2 * GAP);
             }
             for (Place place : places) {
                 Optional<Box> free =

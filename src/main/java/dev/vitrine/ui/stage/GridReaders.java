@@ -137,18 +137,26 @@ record GridReaders(
             return content.traces().formerOwners(group);
         }
         Map<TopicPartition, String> moved = Traces.lastFormerOwners(group);
+        // A member that starts in an empty group takes nothing from another.
+        boolean hasOthers = group.members().size() > 1;
         boolean isOfStep =
                 options().actions().stream()
                         .anyMatch(action ->
                                 switch (action) {
                                     case Action.StartConsumer(var plan) ->
-                                            group.members().stream()
-                                                    .anyMatch(each ->
-                                                            each.clientId().equals(plan.name())
-                                                                    && each.assignment().stream()
-                                                                            .anyMatch(
-                                                                                    moved
-                                                                                            ::containsKey));
+                                            hasOthers
+                                                    && group.members().stream()
+                                                            .anyMatch(each ->
+                                                                    each.clientId()
+                                                                                    .equals(
+                                                                                            plan
+                                                                                                    .name())
+                                                                            && each
+                                                                                    .assignment()
+                                                                                    .stream()
+                                                                                    .anyMatch(
+                                                                                            moved
+                                                                                                    ::containsKey));
                                     case Action.StopClient stop ->
                                             moved.containsValue(stop.client());
                                     case Action.CrashClient crash ->

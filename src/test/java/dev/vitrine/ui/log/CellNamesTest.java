@@ -135,6 +135,8 @@ final class CellNamesTest {
     void keyThatIsAloneInItsRowKeepsItsNumber() {
         assertThat(namesInALesson("acct-1013", "acct-1013")).containsOnly("…1013");
         assertThat(namesInALesson("patient-00417")).containsOnly("…417");
+        assertThat(namesInALesson("sess-a91f", "sess-07c2")).containsExactly("…a91f", "…07c2");
+        assertThat(namesInALesson("sess-07c2")).containsOnly("…07c2");
         assertThat(namesInALesson("north-17", "south-17")).doesNotHaveDuplicates();
     }
 

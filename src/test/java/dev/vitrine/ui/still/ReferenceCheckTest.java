@@ -71,6 +71,7 @@ final class ReferenceCheckTest {
                 "broker-failure",
                 "broker-maintenance",
                 "dead-letters",
+                "lag-replay",
                 "min-isr",
                 "pipeline",
                 "poison-booking",

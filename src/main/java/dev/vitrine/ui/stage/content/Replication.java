@@ -17,6 +17,7 @@ import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.Range;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.log.LogRow;
 import dev.vitrine.ui.theme.Ink;
 
@@ -161,7 +162,11 @@ public record Replication(StageContent content, PartitionView partition) {
     public Range missing(ReplicaView log) {
         boolean isNews = !partition.isr().contains(log.node()) || isStopped(log.node());
         boolean isShown =
-                (isNamed(Sign.BEHIND, log.node()) && partition.replicas().contains(log.node()))
+                (content.options()
+                                        .refersTo(
+                                                SignMeaning.of(
+                                                        Sign.BEHIND, Ink.TEXT, replica(log.node())))
+                                && partition.replicas().contains(log.node()))
                         || (followers().contains(log.node())
                                 && isNews
                                 && (content.options().explains(Term.FOLLOWER)

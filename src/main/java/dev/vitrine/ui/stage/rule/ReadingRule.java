@@ -78,6 +78,13 @@ final class ReadingRule implements SignRule {
                                     ? notes::add
                                     : notes::addIfNamed);
         }
+        // A text may name a sign of one group, and another group as a thing.
+        if (notes.content().names(Sign.TWICE, Sign.SKIPPED)) {
+            for (Readings other : replica.readings(notes.contents(), true)) {
+                Notes.runs(other.cells(), cell -> word(replica, notes.content(), cell, other, true))
+                        .forEach(notes::addIfNamed);
+            }
+        }
         if (replica.isLeader()
                 && (groups.isEmpty() || notes.content().names(Sign.DEAD_LETTER))
                 && standsForTopic(replica, notes)
@@ -125,7 +132,11 @@ final class ReadingRule implements SignRule {
         if (times > 1) {
             SignMeaning meaning = reader.meaning(Sign.TWICE, Ink.WARNING_TEXT, replica.subject());
             String whole = times == 2 ? say("read twice") : say("read %s times", times);
-            return replica.note("twice-" + group, meaning, Look.BAR, whole, "×" + times)
+            String longest =
+                    times == 2 && isOneOfSeveral && content.isGrid()
+                            ? say("read twice by %s", content.nameOf(group))
+                            : whole;
+            return replica.note("twice-" + group, meaning, Look.BAR, longest, whole, "×" + times)
                     .withTip(say("Read more than once by %s", content.nameOf(group)));
         }
         if (cell.part() == TransactionPart.ABORTED

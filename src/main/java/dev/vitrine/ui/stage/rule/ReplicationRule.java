@@ -117,7 +117,13 @@ final class ReplicationRule implements SignRule {
                 && partition.replicas().size() > 1
                 && notes.explains(Term.PREFERRED_LEADER)
                 && isAboutOrder) {
-            notes.add(replica.note("preferred", listed, Look.PILL, say("preferred leader")));
+            notes.add(
+                    replica.note(
+                            "preferred",
+                            listed,
+                            Look.PILL,
+                            say("preferred leader"),
+                            say("preferred")));
         }
     }
 }

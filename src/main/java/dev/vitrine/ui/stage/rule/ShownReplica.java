@@ -75,13 +75,19 @@ record ShownReplica(Replication replication, int node, @Nullable LogRow row, Lis
 
     /// What each group that matters in the step has done with the cells.
     List<Readings> readings(RecordContents contents) {
+        return readings(contents, false);
+    }
+
+    /// @param areBeside true for the groups that are beside the point of the step
+    List<Readings> readings(RecordContents contents, boolean areBeside) {
         StageContent content = replication.content();
         List<Cell> cells = cells();
         return cells.isEmpty()
                 ? List.of()
                 : content.readingGroups().shown(id()).stream()
                         .filter(group ->
-                                !group.isShared() && !content.isBesideThePoint(group, id()))
+                                !group.isShared()
+                                        && content.isBesideThePoint(group, id()) == areBeside)
                         .map(group ->
                                 new Readings(
                                         new GroupReaders(content, contents).of(group, id()), cells))
