@@ -49,7 +49,7 @@ final class ToldSettingsTest {
                     entry("isolation.level", "read_committed"),
                     entry("partition.assignment.strategy", "partition.assignment.strategy"),
                     entry("partitioner.class", "[Pp]artitioner"),
-                    entry("retries", "not to send again|nichts noch einmal"),
+                    entry("retries", "does not send again|nichts noch einmal"),
                     entry("share.acknowledgement.mode", "accepts|bestätigt"),
                     entry("share.acquire.mode", "one order at a time|höchstens eine"),
                     entry("transactional.id", "transaction|Transaktion"));
