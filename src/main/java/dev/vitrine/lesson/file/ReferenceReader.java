@@ -134,6 +134,7 @@ final class ReferenceReader {
             return new Address(alone, List.of(), null);
         }
         Sign sign = sign(written, parts.group("sign"));
+        refuseTwoThings(written, parts.group("thing"));
         List<Target> things = new ArrayList<>();
         boolean endsWithNumber =
                 parts.group("from") != null && targets.named(name(written, parts)) != null;
@@ -151,6 +152,19 @@ final class ReferenceReader {
                 sign == null && offsets != null ? Sign.RECORDS : sign,
                 List.copyOf(things),
                 offsets);
+    }
+
+    private void refuseTwoThings(Json.Str written, String thing) {
+        String[] names = thing.split(",? +", -1);
+        if (names.length == 2
+                && targets.named(thing) == null
+                && targets.named(names[0]) != null
+                && targets.named(names[1]) != null) {
+            throw new LessonFileException(
+                    source,
+                    written.at(),
+                    "a reference names one thing: write either " + names[0] + " or " + names[1]);
+        }
     }
 
     /// The thing and the number after it, as in `cook 2`.

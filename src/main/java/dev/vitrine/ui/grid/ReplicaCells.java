@@ -204,8 +204,33 @@ final class ReplicaCells {
                                 note.named(note.isNamed() || note.meaning().sign() == Sign.LEADER));
             }
         }
+        if (log != null
+                && !node.isUp()
+                && !shown.isEmpty()
+                && window.from() > log.logStartOffset()) {
+            partlyInView(partition, log, row.lines(cells), on);
+        }
         if (log != null && partition.leader() == node.id() && !row.hasSecondLine()) {
             lastOffset(log, window, row.words(cells), on);
+        }
+    }
+
+    /// A copy that has fallen behind would seem to have only the records that are in view.
+    private void partlyInView(PartitionView partition, ReplicaView log, List<Box> lines, Tint on) {
+        long behind = partition.logEnd() - log.logEndOffset();
+        if (behind > 0) {
+            Subject replica =
+                    new Subject.OfReplica(log.id().topic(), log.id().partition(), log.node());
+            placer.add(
+                    Note.of(
+                            "has-" + log.id() + "@" + log.node(),
+                            Note.Look.QUIET,
+                            SignMeaning.of(Sign.NOTE, Ink.DEAD_TEXT, replica),
+                            say(
+                                    "has %s, lacks %s",
+                                    grouped(log.logEndOffset() - log.logStartOffset()),
+                                    grouped(behind))),
+                    lines.stream().map(line -> Place.leftIn(line, on)).toList());
         }
     }
 

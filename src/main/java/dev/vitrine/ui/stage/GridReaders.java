@@ -64,6 +64,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -137,33 +138,28 @@ record GridReaders(
             return content.traces().formerOwners(group);
         }
         Map<TopicPartition, String> moved = Traces.lastFormerOwners(group);
-        // A member that starts in an empty group takes nothing from another.
-        boolean hasOthers = group.members().size() > 1;
         boolean isOfStep =
-                options().actions().stream()
-                        .anyMatch(action ->
-                                switch (action) {
-                                    case Action.StartConsumer(var plan) ->
-                                            hasOthers
-                                                    && group.members().stream()
-                                                            .anyMatch(each ->
-                                                                    each.clientId()
-                                                                                    .equals(
-                                                                                            plan
-                                                                                                    .name())
-                                                                            && each
-                                                                                    .assignment()
-                                                                                    .stream()
-                                                                                    .anyMatch(
-                                                                                            moved
-                                                                                                    ::containsKey));
-                                    case Action.StopClient stop ->
-                                            moved.containsValue(stop.client());
-                                    case Action.CrashClient crash ->
-                                            moved.containsValue(crash.client());
-                                    default -> false;
-                                });
+                options().actions().stream().anyMatch(each -> causes(each, moved, group));
         return isOfStep && !content.names(Sign.CONTINUED) ? moved : Map.of();
+    }
+
+    /// @param moved the former owners
+    private static boolean causes(
+            Action action, Map<TopicPartition, String> moved, GroupView group) {
+        Map<String, List<TopicPartition>> members = new LinkedHashMap<>();
+        group.members().forEach(each -> members.put(each.clientId(), each.assignment()));
+        Predicate<String> hasLeft =
+                client -> moved.containsValue(client) && !members.containsKey(client);
+        return switch (action) {
+            // A member that starts in an empty group takes nothing from another.
+            case Action.StartConsumer(var plan) ->
+                    members.size() > 1
+                            && members.getOrDefault(plan.name(), List.of()).stream()
+                                    .anyMatch(moved::containsKey);
+            case Action.StopClient(String client) -> hasLeft.test(client);
+            case Action.CrashClient(String client) -> hasLeft.test(client);
+            default -> false;
+        };
     }
 
     private Readers group(String name, List<StageClient> clients) {

@@ -84,6 +84,7 @@ final class ReferenceReaderTest {
                     comitted: kitchen        | committed
                     orders-0 7..5            | the first offset is higher than the last
                     kiosk                    | kiosk
+                    lag: kitchen orders-0    | write either kitchen or orders-0
                     """)
     void linkToNothingStaysTextAndGetsAWarning(String address, String warning) {
         String text = "See [this](" + address + ").";

@@ -137,6 +137,15 @@ class GridSignsTest {
     }
 
     @Test
+    void aDeadCopyThatIsPartlyInViewSaysWhatItHas() {
+        script.end(2, Event.Ending.KILLED);
+        script.partition("orders", 0, List.of(1, 3), 1);
+        script.grow("orders", 0, 2);
+
+        assertThat(element("has-orders-0@2").text()).isEqualTo("has 10, lacks 2");
+    }
+
+    @Test
     void aRowShowsTheNewestRecordsUnlessATextNamesOlderOnes() {
         assertThat(draw().element("cell-orders-0@1-9")).isNotNull();
         assertThat(draw().element("cell-orders-0@1-1")).isNull();
@@ -211,6 +220,36 @@ class GridSignsTest {
 
         assertThat(element("moved-orders-2-bar").text()).isEqualTo("taken from dora");
         assertThat(draw().element("moved-orders-1-bar")).isNull();
+    }
+
+    @Test
+    void aCrashDoesNotBringBackTheMovesOfAnEarlierRebalance() {
+        script.connect("cem", 1, "");
+        script.connect("dora", 1, "");
+        Event.GroupMember cem = ClusterScript.member("cem", "orders", 0, 1);
+        script.group(
+                1,
+                "bar",
+                "classic",
+                "Stable",
+                1,
+                "range",
+                List.of(ClusterScript.member("cem", "orders", 0, 1, 2)));
+        script.pass(1_000);
+        script.group(1, "bar", "classic", "PreparingRebalance", 1, "range", List.of(cem));
+        script.pass(1_000);
+        script.group(
+                1,
+                "bar",
+                "classic",
+                "Stable",
+                2,
+                "range",
+                List.of(cem, ClusterScript.member("dora", "orders", 2)));
+
+        actions.add(new Action.CrashClient("cem"));
+
+        assertThat(draw().element("moved-orders-2-bar")).isNull();
     }
 
     @Test
