@@ -85,7 +85,7 @@ public final class AnswerMarks {
                 Box ring = clearOfWords(spot, boxes.get(part));
                 if (spot.isOffset()) {
                     // A line of the ground makes the dashes visible on a filled cell.
-                    ring(ring.inset(1), Ink.CARD, MARKED_WIDTH + 1, Shape.Dash.SOLID);
+                    ring(ring, Ink.CARD, OFFERED_WIDTH, Shape.Dash.SOLID);
                 }
                 ring(ring, Ink.ACCENT, OFFERED_WIDTH, Shape.Dash.DASHED);
                 button(spot, index, part, boxes.get(part).union(ring));
