@@ -62,8 +62,12 @@ public final class ClientsFold implements Copyable {
         client.group = event.group();
         client.settings = new LinkedHashMap<>(event.settings());
         Client before = clients.get(event.client());
-        // A client that starts again keeps its place, and a producer continues its totals.
-        client.lost = before == null ? 0 : before.lost;
+        // A client that starts again keeps its place, and continues its totals.
+        if (before != null) {
+            client.lost = before.lost;
+            client.produced = client.produces ? before.produced : null;
+            client.consumed = client.consumes ? before.consumed : null;
+        }
         clients.put(event.client(), client);
         runs.started(event);
 

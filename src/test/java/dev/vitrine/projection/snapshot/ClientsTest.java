@@ -50,6 +50,16 @@ final class ClientsTest extends EventsByHand {
     }
 
     @Test
+    void aConsumerThatStartsAgainHasItsTotalsBeforeItsFirstReport() {
+        start("cook", ClientKind.CONSUMER, "kitchen");
+        emit(new Event.ConsumerProgressed(Event.OUTSIDE, now, "cook", 4, 1, Map.of()));
+
+        start("cook", ClientKind.CONSUMER, "kitchen");
+
+        assertThat(client("cook").consumed()).isEqualTo(new Snapshot.Consumed(4, 1));
+    }
+
+    @Test
     void aNodeThatEndsCutsItsConnections() {
         connect("kcat", 1, 7);
         connect("kcat", 2, 7);
