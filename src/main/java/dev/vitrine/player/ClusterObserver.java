@@ -35,7 +35,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
@@ -229,11 +231,17 @@ final class ClusterObserver implements AutoCloseable {
     }
 
     /// Unlike [#awaitMore] it sleeps through events: they come far more often than a student acts.
-    void awaitStudent(long ms) throws InterruptedException {
+    ///
+    /// @param turn ends the wait when it is done
+    void awaitStudent(Future<?> turn, long msMax) throws InterruptedException {
         if (isHurrying) {
-            hurried.awaitMore(ms, isMeasuring);
-        } else {
-            Thread.sleep(ms);
+            hurried.awaitMore(msMax, isMeasuring);
+            return;
+        }
+        try {
+            turn.get(msMax, TimeUnit.MILLISECONDS);
+        } catch (TimeoutException | ExecutionException | CancellationException _) {
+            // The caller looks at the turn and at the cluster again.
         }
     }
 

@@ -18,7 +18,6 @@ import dev.vitrine.lesson.Outcome;
 import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.SideBySide;
-import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.lesson.Wait;
 import dev.vitrine.lesson.expression.Expression;
@@ -47,7 +46,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /// Plays a lesson on a [LiveRun]: runs its actions, waits for its conditions and checks its facts.
 /// It works in the same way with and without a window.
@@ -366,19 +364,9 @@ public final class Player implements AutoCloseable {
                     audience);
         }
         Step begun = step.withValues(observer.facts());
-        // During a prediction, a broker's answer on the stage would be that of an earlier step.
-        boolean hidesAnswer =
-                begun.question() != null
-                        && !begun.actions().isEmpty()
-                        && begun.guidance().references().stream()
-                                .anyMatch(each -> each.sign() == Sign.ANSWER);
-        refer(
-                begun,
-                begun,
-                hidesAnswer
-                        ? Set.of(Sign.PIN, Sign.RECORDS, Sign.ANSWER)
-                        : Set.of(Sign.PIN, Sign.RECORDS),
-                audience);
+        boolean predicts = begun.question() != null && !begun.actions().isEmpty();
+        StepMoment first = predicts ? StepMoment.PREDICTING : StepMoment.ACTING;
+        refer(first.references(begun, begun), audience);
         if (!begun.narration().isEmpty()) {
             audience.onNarration(begun.narration());
         }
@@ -390,8 +378,9 @@ public final class Player implements AutoCloseable {
             answer = audience.awaitAnswer(asked);
             log(new ActionLog.Answer(cluster.clock().nowMs(), answer));
         }
-        if (hidesAnswer) {
-            refer(begun, begun, Set.of(Sign.PIN, Sign.RECORDS), audience);
+        List<Reference> whileActing = StepMoment.ACTING.references(begun, begun);
+        if (!whileActing.equals(first.references(begun, begun))) {
+            refer(whileActing, audience);
         }
         actAndCheck(begun, audience);
         if (question != null && asked != null && !repairs.hasGivenUp() && !observer.isMeasuring()) {
@@ -439,7 +428,9 @@ public final class Player implements AutoCloseable {
                         && results.stream()
                                 .allMatch(each ->
                                         each.holds() || !step.expectations().contains(each.fact()));
-        refer(begun, ended, areTrue ? Set.of() : Set.of(Sign.PIN), audience);
+        refer(
+                (areTrue ? StepMoment.PROVEN : StepMoment.UNPROVEN).references(begun, ended),
+                audience);
         if (repairs.hasGivenUp()) {
             // The explanation would describe something that has not happened.
             audience.onExplanation(say(repairs.whyGivenUp()));
@@ -449,21 +440,7 @@ public final class Player implements AutoCloseable {
         audience.onStepDone(number, ended, observer.now());
     }
 
-    /// Each text has the values of the moment at which the student gets it.
-    ///
-    /// @param withheld signs of the explanation that stay off the stage. Pins need the facts of the
-    ///   step, and an early frame at records would give the result away
-    private static void refer(Step begun, Step ended, Set<Sign> withheld, Audience audience) {
-        List<Reference> references =
-                Stream.concat(
-                                begun.guidance().references().stream()
-                                        .filter(each -> !each.isResult()),
-                                ended.guidance().references().stream().filter(Reference::isResult))
-                        .filter(each ->
-                                each.isResult()
-                                        ? each.sign() == null || !withheld.contains(each.sign())
-                                        : each.sign() != Sign.PIN)
-                        .toList();
+    private static void refer(List<Reference> references, Audience audience) {
         if (!references.isEmpty()) {
             audience.onReferences(references);
         }

@@ -186,7 +186,7 @@ final class StepActions {
                 open = stillOpen;
                 audience.onTurnProgress(open);
             }
-            observer.awaitStudent(TURN_POLL_MS);
+            observer.awaitStudent(rest, TURN_POLL_MS);
         }
     }
 
