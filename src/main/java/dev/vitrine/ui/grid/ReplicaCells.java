@@ -163,11 +163,7 @@ final class ReplicaCells {
             moreRecords(cells.right() + 2, cells.centreY(), 1);
         }
         if (shown.isEmpty()) {
-            noRecords(
-                    node,
-                    log == null ? 0 : partition.logEnd() - log.logEndOffset(),
-                    log == null ? 0 : log.logEndOffset() - log.logStartOffset(),
-                    cells);
+            noRecords(node, cells);
         }
         // What is true of the only replica is true of the partition, and may stand at its name.
         List<Box> names =
@@ -204,11 +200,16 @@ final class ReplicaCells {
                                 note.named(note.isNamed() || note.meaning().sign() == Sign.LEADER));
             }
         }
+        // A running follower has a note for that.
         if (log != null
                 && !node.isUp()
-                && !shown.isEmpty()
-                && window.from() > log.logStartOffset()) {
-            partlyInView(partition, log, row.lines(cells), on);
+                && (shown.isEmpty() || window.from() > log.logStartOffset())) {
+            fallenBehind(
+                    partition,
+                    log,
+                    shown.isEmpty() ? List.of(middleOf(cells)) : row.lines(cells),
+                    shown.isEmpty(),
+                    on);
         }
         if (log != null && partition.leader() == node.id() && !row.hasSecondLine()) {
             lastOffset(log, window, row.words(cells), on);
@@ -216,9 +217,18 @@ final class ReplicaCells {
     }
 
     /// A copy that has fallen behind would seem to have only the records that are in view.
-    private void partlyInView(PartitionView partition, ReplicaView log, List<Box> lines, Tint on) {
+    private void fallenBehind(
+            PartitionView partition,
+            ReplicaView log,
+            List<Box> lines,
+            boolean seemsEmpty,
+            Tint on) {
         long behind = partition.logEnd() - log.logEndOffset();
         if (behind > 0) {
+            String whole =
+                    say(
+                            "has %s, lacks %s",
+                            grouped(log.logEndOffset() - log.logStartOffset()), grouped(behind));
             Subject replica =
                     new Subject.OfReplica(log.id().topic(), log.id().partition(), log.node());
             placer.add(
@@ -226,12 +236,16 @@ final class ReplicaCells {
                             "has-" + log.id() + "@" + log.node(),
                             Note.Look.QUIET,
                             SignMeaning.of(Sign.NOTE, Ink.DEAD_TEXT, replica),
-                            say(
-                                    "has %s, lacks %s",
-                                    grouped(log.logEndOffset() - log.logStartOffset()),
-                                    grouped(behind))),
+                            whole,
+                            seemsEmpty ? say("%s behind", grouped(behind)) : whole),
                     lines.stream().map(line -> Place.leftIn(line, on)).toList());
         }
+    }
+
+    private static Box middleOf(Box cells) {
+        double height = DrawingBuilder.PILL_HEIGHT;
+        return new Box(
+                cells.x() + AIR, cells.centreY() - height / 2, cells.width() - 2 * AIR, height);
     }
 
     private static boolean isWordOfLog(Note note) {
@@ -338,27 +352,9 @@ final class ReplicaCells {
     }
 
     /// An empty place means no replica, so a replica without visible records has an outline.
-    private void noRecords(NodeView node, long behind, long older, Box cells) {
+    private void noRecords(NodeView node, Box cells) {
         Tint edge = Tint.of(node.isUp() ? Ink.FAINT : Ink.DEAD_BORDER);
         drawing.add(new Shape.Plate(cells, RADIUS, null, edge, 1, Shape.Dash.DOTTED));
-        // A running follower has a note for that.
-        if (behind > 0 && !node.isUp()) {
-            String whole = say("has %s, lacks %s", grouped(older), grouped(behind));
-            String text =
-                    drawing.width(whole, TextStyle.SMALL) + AIR <= cells.width()
-                            ? whole
-                            : say("%s behind", grouped(behind));
-            if (drawing.width(text, TextStyle.SMALL) + AIR <= cells.width()) {
-                Tint ink = Tint.of(Ink.DEAD_TEXT);
-                drawing.labelCentred(
-                        cells.centreX(),
-                        cells.centreY(),
-                        text,
-                        TextStyle.SMALL,
-                        ink,
-                        Grid.ground(node));
-            }
-        }
     }
 
     // ---- low rows ------------------------------------------------------------------------------

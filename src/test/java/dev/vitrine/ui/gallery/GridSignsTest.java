@@ -443,6 +443,19 @@ class GridSignsTest {
     }
 
     @Test
+    void aMemberOfSeveralPartitionsSaysWhereItRestarted() {
+        records.reads("kitchen", "ann", 0, 6);
+        script.consumed("ann", 4);
+        script.consumer("ann", "orders", "kitchen");
+        script.consumed("ann", 6);
+
+        refer(Sign.CONTINUED, null);
+
+        assertThat(element("continued-orders-0-kitchen").text())
+                .isEqualTo("ann restarted at committed 4");
+    }
+
+    @Test
     void theAuthorLearnsWhyASignIsMissing() {
         Reference tookOver = refer(Sign.TOOK_OVER, null);
         Reference lag = refer(Sign.LAG, null, new Subject.OfGroup("bar"));

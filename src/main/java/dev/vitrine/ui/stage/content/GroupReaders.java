@@ -57,9 +57,29 @@ public record GroupReaders(StageContent content, RecordContents contents) {
                 lag != null && owner(group, lag) != null,
                 clients,
                 reads,
+                position == null ? -1 : restart(id, position),
                 passed,
                 knownFrom,
                 ClientColours.of(group));
+    }
+
+    private int restart(TopicPartition id, GroupPosition position) {
+        ClientView last = content.snapshot().client(position.consumer());
+        long before = last == null ? 0 : last.run().recordsBefore();
+        if (before == 0) {
+            return -1;
+        }
+        List<ReadRun> runs = contents.readsSince(position.consumer(), before);
+        long since =
+                runs.stream()
+                        .filter(run -> run.id().equals(id))
+                        .mapToLong(run -> run.to() - run.from())
+                        .sum();
+        int reads = position.reads().size();
+        // The ledger keeps only the latest runs.
+        return since > 0 && since < reads && runs.getFirst().before() == before
+                ? reads - (int) since
+                : -1;
     }
 
     /// The first record that has not arrived at the consumer in the picture; otherwise `next`. The

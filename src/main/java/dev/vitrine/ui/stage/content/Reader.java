@@ -24,6 +24,7 @@ import java.util.List;
 /// @param hasOwner whether a member that is there owns the partition
 /// @param clients its consumers, also those that are gone
 /// @param reads the latest ones that have arrived, oldest first
+/// @param restart the index of the first of them since its consumer started again; -1 for none
 /// @param passed it has read or skipped the records before this offset
 /// @param knownFrom from this offset on a record without a read was never read
 /// @param colour for its marks
@@ -34,6 +35,7 @@ public record Reader(
         boolean hasOwner,
         List<ClientView> clients,
         List<Read> reads,
+        int restart,
         long passed,
         long knownFrom,
         ClientColours.Colour colour) {

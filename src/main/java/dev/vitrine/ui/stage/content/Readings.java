@@ -119,25 +119,13 @@ public record Readings(Reader reader, List<Cell> cells) {
     /// records.
     public @Nullable Break lastBreak() {
         List<Read> reads = reader.reads();
-        int restart = restart();
         for (int i = reads.size() - 1; i > 0; i--) {
-            Break step = new Break(reads.get(i - 1), reads.get(i), i == restart);
+            Break step = new Break(reads.get(i - 1), reads.get(i), i == reader.restart());
             if (step.isRestart() || step.goesBack() || step.changesMember() || skips(step)) {
                 return step;
             }
         }
         return null;
-    }
-
-    /// The index of the first read after a restart; -1 for none. It is known for a group's only
-    /// consumer on its only partition.
-    private int restart() {
-        boolean isKnown =
-                reader.knownFrom() == 0
-                        && reader.clients().size() == 1
-                        && reader.group().lags().size() == 1
-                        && !isShared();
-        return isKnown ? (int) reader.clients().getFirst().run().recordsBefore() : -1;
     }
 
     /// Where the reader after a break began. A new reader may first have passed records that it

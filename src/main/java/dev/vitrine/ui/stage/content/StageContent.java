@@ -14,6 +14,7 @@ import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.TopicView;
 import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.sign.Note;
 import dev.vitrine.ui.stage.content.RecordFlow.Way;
 
@@ -222,6 +223,11 @@ public final class StageContent {
                 || needs == null
                 || has(group, this::names)
                 || has(group, needs.now()::contains);
+    }
+
+    /// A note that is [#marked].
+    public Note note(String id, Note.Look look, SignMeaning meaning, String... forms) {
+        return marked(Note.of(id, look, meaning, forms));
     }
 
     /// Whether the step names other groups of a partition, or names none and acts on others.

@@ -1,6 +1,8 @@
 package dev.vitrine.ui.stage.content;
 
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.Action;
+import dev.vitrine.lesson.Sign;
 import dev.vitrine.projection.snapshot.ChangeEffect;
 import dev.vitrine.projection.snapshot.ClusterChange;
 import dev.vitrine.projection.snapshot.GroupHistory;
@@ -9,9 +11,11 @@ import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 
 /// What changed in the last seconds. A failover or a rebalance is too quick to watch, so free play
 /// marks its result for a while.
@@ -59,12 +63,43 @@ public final class Traces {
     }
 
     /// The client from which each partition of a group has just gone to another one.
-    public Map<TopicPartition, String> formerOwners(GroupView group) {
+    private Map<TopicPartition, String> formerOwners(GroupView group) {
         return hasRebalanced(group) ? formerOwners(group, this::isFresh) : Map.of();
     }
 
-    /// The same for the last rebalance, however long ago.
-    public static Map<TopicPartition, String> lastFormerOwners(GroupView group) {
+    /// Free play marks the partitions that have just moved. A lesson marks them in the step that
+    /// starts or ends a member.
+    public static Map<TopicPartition, String> formerOwners(StageContent content, GroupView group) {
+        if (!content.options().isLesson()) {
+            return content.traces().formerOwners(group);
+        }
+        Map<TopicPartition, String> moved = lastFormerOwners(group);
+        boolean isOfStep =
+                content.options().actions().stream().anyMatch(each -> causes(each, moved, group));
+        return isOfStep && !content.names(Sign.CONTINUED) ? moved : Map.of();
+    }
+
+    /// @param moved the former owners
+    private static boolean causes(
+            Action action, Map<TopicPartition, String> moved, GroupView group) {
+        Map<String, List<TopicPartition>> members = new LinkedHashMap<>();
+        group.members().forEach(each -> members.put(each.clientId(), each.assignment()));
+        Predicate<String> hasLeft =
+                client -> moved.containsValue(client) && !members.containsKey(client);
+        return switch (action) {
+            // A member that starts in an empty group takes nothing from another.
+            case Action.StartConsumer(var plan) ->
+                    members.size() > 1
+                            && members.getOrDefault(plan.name(), List.of()).stream()
+                                    .anyMatch(moved::containsKey);
+            case Action.StopClient(String client) -> hasLeft.test(client);
+            case Action.CrashClient(String client) -> hasLeft.test(client);
+            default -> false;
+        };
+    }
+
+    /// Those of the last rebalance, however long ago.
+    private static Map<TopicPartition, String> lastFormerOwners(GroupView group) {
         List<GroupHistory.Rebalance> all = group.past().rebalances();
         return formerOwners(group, atMs -> !all.isEmpty() && atMs >= all.getLast().fromMs());
     }

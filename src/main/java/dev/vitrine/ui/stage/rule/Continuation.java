@@ -2,6 +2,7 @@ package dev.vitrine.ui.stage.rule;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.event.TopicPartition;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.log.LogRow;
@@ -12,6 +13,7 @@ import dev.vitrine.workload.ledger.GroupPosition;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /// Where a group last continued in a log after a break, and why there.
@@ -21,17 +23,26 @@ import java.util.List;
 public record Continuation(long offset, List<String> forms) {
     /// Null without a break, and after a reset: then the group will continue elsewhere.
     public static @Nullable Continuation of(Readings readings, LogRow row, StageContent content) {
+        return of(readings, row.log().id(), row.isCompacted(), content);
+    }
+
+    public static @Nullable Continuation of(
+            Readings readings, TopicPartition id, boolean isCompacted, StageContent content) {
         Readings.Break last = readings.lastBreak();
         boolean isReset =
                 readings.reader().group().past().resets().rewinds().stream()
-                        .anyMatch(each -> each.id().equals(row.log().id()));
-        return last == null || isReset
-                ? null
-                : new Continuation(readings.began(last), forms(readings, last, row, content));
+                        .anyMatch(each -> each.id().equals(id));
+        if (last == null || isReset) {
+            return null;
+        }
+        long offset = readings.began(last);
+        List<String> forms = new ArrayList<>(forms(readings, last, isCompacted, content));
+        forms.add(say("from %s", NumberFormats.grouped(offset)));
+        return new Continuation(offset, List.copyOf(forms));
     }
 
     private static List<String> forms(
-            Readings readings, Readings.Break last, LogRow row, StageContent content) {
+            Readings readings, Readings.Break last, boolean isCompacted, StageContent content) {
         String offset = NumberFormats.grouped(readings.began(last));
         String place =
                 content.options().explains(Term.COMMITTED_OFFSET) && readings.beganAtCommit(last)
@@ -49,10 +60,10 @@ public record Continuation(long offset, List<String> forms) {
         if (last.changesMember()) {
             return List.of(
                     say("%s took over at %s", name, place),
-                    say("taken over at %s", place),
-                    say("taken over at %s", offset));
+                    say("continued at %s", place),
+                    say("continued at %s", offset));
         }
-        if (last.isRestart() && row.isCompacted() && readings.passesDeleted(last)) {
+        if (last.isRestart() && isCompacted && readings.passesDeleted(last)) {
             return List.of(say("%s went on after the gap", name), say("after the gap"));
         }
         if (last.isRestart()) {

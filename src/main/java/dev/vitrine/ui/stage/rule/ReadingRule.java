@@ -7,6 +7,7 @@ import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.projection.snapshot.Snapshot.TopicView;
 import dev.vitrine.run.RecordRow;
 import dev.vitrine.ui.draw.SignMeaning;
@@ -40,50 +41,21 @@ final class ReadingRule implements SignRule {
 
     @Override
     public void ofReplica(ShownReplica replica, Notes notes) {
-        List<Readings> groups = replica.readings(notes.contents());
-        for (Readings group : groups) {
-            Reader reader = group.reader();
-            failure(replica, group, notes);
-            // Where records wait, the bracket at them says it, and in the grid the group's column.
-            if (!reader.hasOwner()
-                    && !notes.content().isGrid()
-                    && Math.max(0, reader.committed()) >= replica.partition().logEnd()) {
-                notes.addIfNamed(
-                        replica.note(
-                                "unowned-" + reader.group().name(),
-                                reader.meaning(
-                                        Sign.NOBODY_READS, Ink.WARNING_TEXT, replica.subject()),
-                                Look.FILLED_PILL,
-                                say("nobody reads")));
-            }
-            Notes.runs(group.cells(), cell -> copied(replica, reader, cell, notes))
-                    .forEach(notes::add);
-            CellRun.of(group.cells(), cell -> isMissed(replica, cell, reader, notes) ? true : null)
-                    .forEach(run -> missed(replica, reader, run.from(), run.to(), notes));
+        StageContent content = notes.content();
+        List<GroupView> groups =
+                replica.groups().stream()
+                        .filter(group -> !content.isBesideThePoint(group, replica.id()))
+                        .toList();
+        for (GroupView group : replica.groups()) {
+            Notes its = groups.contains(group) ? notes : notes.onlyNamed();
+            Readings readings = replica.readings(group, notes.contents());
+            ofGroup(replica, readings, its);
+            Notes words = groups.size() == 1 || content.isAbout(group) ? its : its.onlyNamed();
+            boolean isOneOfSeveral = content.readingGroups().shown(replica.id()).size() > 1;
             Notes.runs(
-                            group.cells(),
-                            cell ->
-                                    word(
-                                            replica,
-                                            notes.content(),
-                                            cell,
-                                            group,
-                                            notes.content()
-                                                            .readingGroups()
-                                                            .shown(replica.id())
-                                                            .size()
-                                                    > 1))
-                    .forEach(
-                            groups.size() == 1 || notes.content().isAbout(reader.group())
-                                    ? notes::add
-                                    : notes::addIfNamed);
-        }
-        // A text may name a sign of one group, and another group as a thing.
-        if (notes.content().names(Sign.TWICE, Sign.SKIPPED)) {
-            for (Readings other : replica.readings(notes.contents(), true)) {
-                Notes.runs(other.cells(), cell -> word(replica, notes.content(), cell, other, true))
-                        .forEach(notes::addIfNamed);
-            }
+                            readings.cells(),
+                            cell -> word(replica, content, cell, readings, isOneOfSeveral))
+                    .forEach(words::add);
         }
         if (replica.isLeader()
                 && (groups.isEmpty() || notes.content().names(Sign.DEAD_LETTER))
@@ -108,6 +80,25 @@ final class ReadingRule implements SignRule {
                                             text,
                                             say("dead letters"))));
         }
+    }
+
+    private static void ofGroup(ShownReplica replica, Readings group, Notes notes) {
+        Reader reader = group.reader();
+        failure(replica, group, notes);
+        // Where records wait, the bracket at them says it, and in the grid the group's column.
+        if (!reader.hasOwner()
+                && !notes.content().isGrid()
+                && Math.max(0, reader.committed()) >= replica.partition().logEnd()) {
+            notes.addIfNamed(
+                    replica.note(
+                            "unowned-" + reader.group().name(),
+                            reader.meaning(Sign.NOBODY_READS, Ink.WARNING_TEXT, replica.subject()),
+                            Look.FILLED_PILL,
+                            say("nobody reads")));
+        }
+        Notes.runs(group.cells(), cell -> copied(replica, reader, cell, notes)).forEach(notes::add);
+        CellRun.of(group.cells(), cell -> isMissed(replica, cell, reader, notes) ? true : null)
+                .forEach(run -> missed(replica, reader, run.from(), run.to(), notes));
     }
 
     /// A partition with records, or the first one of an empty topic.

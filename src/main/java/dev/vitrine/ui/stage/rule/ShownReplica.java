@@ -2,6 +2,7 @@ package dev.vitrine.ui.stage.rule;
 
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.lesson.Sign;
+import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.projection.snapshot.Subject;
@@ -14,7 +15,6 @@ import dev.vitrine.ui.stage.content.GroupReaders;
 import dev.vitrine.ui.stage.content.Readings;
 import dev.vitrine.ui.stage.content.RecordContents;
 import dev.vitrine.ui.stage.content.Replication;
-import dev.vitrine.ui.stage.content.StageContent;
 import dev.vitrine.ui.theme.Ink;
 
 import org.jspecify.annotations.Nullable;
@@ -75,22 +75,23 @@ record ShownReplica(Replication replication, int node, @Nullable LogRow row, Lis
 
     /// What each group that matters in the step has done with the cells.
     List<Readings> readings(RecordContents contents) {
-        return readings(contents, false);
+        return groups().stream()
+                .filter(group -> !replication.content().isBesideThePoint(group, id()))
+                .map(group -> readings(group, contents))
+                .toList();
     }
 
-    /// @param areBeside true for the groups that are beside the point of the step
-    List<Readings> readings(RecordContents contents, boolean areBeside) {
-        StageContent content = replication.content();
-        List<Cell> cells = cells();
-        return cells.isEmpty()
+    /// The consumer groups that read the cells.
+    List<GroupView> groups() {
+        return cells().isEmpty()
                 ? List.of()
-                : content.readingGroups().shown(id()).stream()
-                        .filter(group ->
-                                !group.isShared()
-                                        && content.isBesideThePoint(group, id()) == areBeside)
-                        .map(group ->
-                                new Readings(
-                                        new GroupReaders(content, contents).of(group, id()), cells))
+                : replication.content().readingGroups().shown(id()).stream()
+                        .filter(group -> !group.isShared())
                         .toList();
+    }
+
+    Readings readings(GroupView group, RecordContents contents) {
+        return new Readings(
+                new GroupReaders(replication.content(), contents).of(group, id()), cells());
     }
 }

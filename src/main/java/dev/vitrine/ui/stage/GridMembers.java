@@ -1,0 +1,251 @@
+package dev.vitrine.ui.stage;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Snapshot.GroupView;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.draw.TextMeasure;
+import dev.vitrine.ui.grid.Readers.Member;
+import dev.vitrine.ui.sign.Note;
+import dev.vitrine.ui.sign.Note.Look;
+import dev.vitrine.ui.stage.client.ClientCard;
+import dev.vitrine.ui.stage.client.ClientState;
+import dev.vitrine.ui.stage.client.ClientSummary;
+import dev.vitrine.ui.stage.client.ConsumerSummary;
+import dev.vitrine.ui.stage.client.GroupHead;
+import dev.vitrine.ui.stage.client.QuotaNotes;
+import dev.vitrine.ui.stage.client.StaleBadge;
+import dev.vitrine.ui.stage.content.ClientColours;
+import dev.vitrine.ui.stage.content.Highlight;
+import dev.vitrine.ui.stage.content.Pipeline;
+import dev.vitrine.ui.stage.content.Readings;
+import dev.vitrine.ui.stage.content.ReceivedRecords;
+import dev.vitrine.ui.stage.content.RecordContents;
+import dev.vitrine.ui.stage.content.StageClient;
+import dev.vitrine.ui.stage.content.StageContent;
+import dev.vitrine.ui.stage.part.ClientDetail;
+import dev.vitrine.ui.stage.part.Countdown;
+import dev.vitrine.ui.stage.part.Countdowns;
+import dev.vitrine.ui.stage.part.StageButton;
+import dev.vitrine.ui.stage.rule.SignRules;
+import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.workload.ConsumerPlan;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Says what the card of a consumer in the grid has.
+record GridMembers(
+        StageContent content,
+        RecordContents contents,
+        Highlight highlight,
+        SignRules rules,
+        TextMeasure measure) {
+
+    Member of(StageClient client) {
+        ClientView view = client.view();
+        List<Note> own = new ArrayList<>(view == null ? List.of() : rules.ofClient(view));
+        List<Subject> about = new ArrayList<>(List.of(new Subject.OfClient(client.name())));
+        ClientState state = ClientState.of(client, content, contents);
+        if (state == null
+                && client.member() != null
+                && client.member().assignment().isEmpty()
+                && client.group() != null
+                && client.group().hasConsumers()
+                && !client.group().state().isRebalancing()) {
+            state = ClientState.IDLE;
+        }
+        if (state != null) {
+            Note note = content.marked(state.note(client.name()));
+            if (note.isNamed() || (state != ClientState.WORKING && state != ClientState.BUSY)) {
+                own.addFirst(note);
+            }
+        }
+        new Countdowns(content)
+                .of(client)
+                .map(Countdown::note)
+                .filter(it -> it.isNamed() || !content.isFocused())
+                .ifPresent(own::add);
+        if (view != null && Readings.PROCESSING_EXCEPTION.equals(view.exception())) {
+            Stream.of(
+                            content.note(
+                                    "failure-" + client.name(),
+                                    Look.STRONG,
+                                    SignMeaning.of(Sign.FAILURE, Ink.DANGER_TEXT, about.getFirst()),
+                                    say("could not process a record"),
+                                    say("bad record"),
+                                    say("failed")))
+                    .filter(Note::isNamed)
+                    .forEach(failure -> {
+                        own.removeIf(
+                                other -> other.meaning().sign() == Sign.STATE && !other.isNamed());
+                        own.add(failure);
+                    });
+        }
+        new ClientSummary(
+                        new DrawingBuilder(measure),
+                        content,
+                        ReceivedRecords.NONE,
+                        contents,
+                        List.of())
+                .namedNotes(client).stream()
+                        .filter(note ->
+                                own.stream()
+                                        .noneMatch(other ->
+                                                other.meaning().sign() == note.meaning().sign()))
+                        .toList()
+                        .forEach(own::add);
+        GroupView group = client.group();
+        if (group != null
+                && client.member() != null
+                && group.past().resets().refused() > 0
+                && content.options()
+                        .refersTo(Sign.RESET_REFUSED, new Subject.OfGroup(group.name()))) {
+            own.add(
+                    Note.of(
+                            "blocks-reset-" + client.name(),
+                            Look.PILL,
+                            SignMeaning.of(Sign.RESET_REFUSED, Ink.DANGER_TEXT, about.getFirst()),
+                            say("still a member")));
+        }
+        Ink ink = ClientColours.ink(client);
+        for (Pipeline pipeline : content.pipelines()) {
+            if (pipeline.reader().name().equals(client.name())) {
+                ClientView writer = pipeline.writer();
+                about.add(new Subject.OfClient(writer.name()));
+                SignMeaning meaning = SignMeaning.of(Sign.NOTE, Ink.MUTED, about.getLast());
+                own.add(
+                        content.note(
+                                "writes-" + writer.name(),
+                                Look.QUIET,
+                                meaning,
+                                say("writes to %s", writer.topic())));
+            }
+        }
+        if (content.options().showsInternals()) {
+            own.addAll(internals(client, state));
+        }
+        String tip = say("client id %s", client.name());
+        return new Member(
+                content.nameOf(client.name()),
+                ClientCard.element(client, content.options(), tip, GridReaders.NOWHERE)
+                        .with(new SignMeaning(null, about, null, ink)),
+                client.isHere(),
+                content.names(about.getFirst()),
+                client.isLit(highlight) && !content.options().isLesson(),
+                own,
+                button(client));
+    }
+
+    /// In free play it kills a consumer of the window, or starts it again.
+    private @Nullable DrawnElement button(StageClient client) {
+        ClientView view = client.view();
+        if (content.options().isLesson() || view == null || !view.inApp()) {
+            return null;
+        }
+        String name = client.name();
+        String words =
+                say(
+                        view.isHere() ? "Kill %s, as in a crash" : "Start %s again",
+                        content.nameOf(name));
+        return new DrawnElement(
+                        (view.isHere() ? "crash-" : "restart-") + name,
+                        DrawnElement.Role.BUTTON,
+                        words,
+                        "",
+                        words,
+                        GridReaders.NOWHERE)
+                .with(view.isHere() ? new StageButton.Crash(name) : new StageButton.Restart(name));
+    }
+
+    /// What free play says about a consumer where its card has room.
+    private List<Note> internals(StageClient client, @Nullable ClientState state) {
+        Subject subject = new Subject.OfClient(client.name());
+        List<Note> all = new ArrayList<>();
+        StaleBadge stale = StaleBadge.of(content.snapshot(), client.name(), content.nowMs());
+        if (stale != null && !stale.over()) {
+            SignMeaning meaning = SignMeaning.of(Sign.METADATA, Ink.WARNING_TEXT, subject);
+            all.add(
+                    content.note("stale-" + client.name(), Look.PILL, meaning, stale.text())
+                            .withTip(stale.tip()));
+        }
+        QuotaNotes.badge(content.snapshot(), client)
+                .ifPresent(badge ->
+                        all.add(
+                                content.note(
+                                        "throttled-" + client.name(),
+                                        Look.PILL,
+                                        SignMeaning.of(Sign.THROTTLED, badge.ink(), subject),
+                                        badge.text())));
+        SignMeaning quiet = SignMeaning.of(Sign.NOTE, Ink.MUTED, subject);
+        // A bare number would read as a lag.
+        new ConsumerSummary(content, client, state)
+                .asides(ClientDetail.SHORT).stream()
+                        .findFirst()
+                        .ifPresent(text ->
+                                all.add(
+                                        content.note(
+                                                "has-read-" + client.name(),
+                                                Look.QUIET,
+                                                quiet,
+                                                text)));
+        return all;
+    }
+
+    Member outline(ConsumerPlan plan) {
+        Subject subject = new Subject.OfClient(plan.name());
+        String name = content.nameOf(plan.name());
+        SignMeaning state = SignMeaning.of(Sign.NOTE, Ink.MUTED, subject);
+        return new Member(
+                name,
+                new DrawnElement(
+                                "outline-" + plan.name(),
+                                DrawnElement.Role.SIGN,
+                                name,
+                                "",
+                                "",
+                                GridReaders.NOWHERE)
+                        .with(new SignMeaning(null, List.of(subject), null, Ink.TEXT)),
+                false,
+                content.names(subject),
+                false,
+                List.of(
+                        content.note(
+                                "coming-" + plan.name(), Look.QUIET, state, say("not here yet"))),
+                null);
+    }
+
+    /// The members of a share group read a partition together, so they have one card.
+    static @Nullable Member owner(GroupHead head, List<Member> members) {
+        if (members.size() <= 1) {
+            return members.isEmpty() ? null : members.getFirst();
+        }
+        String names = members.stream().map(Member::name).collect(Collectors.joining(", "));
+        DrawnElement element =
+                new DrawnElement(
+                        "members-" + head.name(),
+                        DrawnElement.Role.MEMBER,
+                        names,
+                        "OWNS",
+                        names,
+                        GridReaders.NOWHERE,
+                        new Subject.OfGroup(head.name()));
+        return new Member(
+                say("%s {member|members}", members.size()),
+                element,
+                true,
+                false,
+                false,
+                List.of(),
+                null);
+    }
+}

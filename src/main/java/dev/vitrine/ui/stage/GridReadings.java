@@ -1,0 +1,211 @@
+package dev.vitrine.ui.stage;
+
+import static dev.vitrine.text.Texts.say;
+import static dev.vitrine.ui.draw.NumberFormats.grouped;
+
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.projection.snapshot.OffsetResets.Rewind;
+import dev.vitrine.projection.snapshot.Snapshot.GroupView;
+import dev.vitrine.projection.snapshot.Snapshot.Lag;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.grid.Readers.Member;
+import dev.vitrine.ui.grid.Readers.Reading;
+import dev.vitrine.ui.sign.Note;
+import dev.vitrine.ui.sign.Note.Look;
+import dev.vitrine.ui.stage.client.GroupHead;
+import dev.vitrine.ui.stage.content.ClientColours;
+import dev.vitrine.ui.stage.content.GroupReaders;
+import dev.vitrine.ui.stage.content.Readings;
+import dev.vitrine.ui.stage.content.RecordContents;
+import dev.vitrine.ui.stage.content.StageContent;
+import dev.vitrine.ui.stage.content.Traces;
+import dev.vitrine.ui.stage.part.Tooltips;
+import dev.vitrine.ui.stage.rule.Continuation;
+import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.workload.ledger.GroupPosition.Read;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Says how far a group has read the partition of a row in the grid.
+record GridReadings(StageContent content, RecordContents contents) {
+
+    /// @param formerOwner null unless the partition has just changed its owner
+    Reading of(
+            GroupHead head,
+            List<Subject> readers,
+            PartitionView partition,
+            @Nullable Member owner,
+            @Nullable Lag lag,
+            @Nullable String formerOwner) {
+        TopicPartition id = partition.id();
+        List<Subject> about = new ArrayList<>(readers);
+        about.add(new Subject.OfReplica(id.topic(), id.partition(), partition.leader()));
+        String at = "-" + id + "-" + head.name();
+        GroupView group = head.group();
+        boolean knowsCommits = content.options().explains(Term.COMMITTED_OFFSET);
+        SignMeaning flag = new SignMeaning(Sign.COMMITTED, about, null, head.ink());
+        Note committed = null;
+        Note waiting = null;
+        if (lag != null && lag.lag() != Lag.UNKNOWN) {
+            String offset = grouped(lag.committed());
+            committed =
+                    content.note(
+                                    "committed" + at,
+                                    Look.STRONG,
+                                    flag.at(lag.committed(), lag.committed() + 1),
+                                    say(
+                                            group != null && group.isShared()
+                                                    ? "done up to %s"
+                                                    : "committed %s",
+                                            offset),
+                                    offset)
+                            .withTip(Tooltips.of(lag));
+            waiting =
+                    waiting(partition, lag, new SignMeaning(Sign.LAG, about, null, head.ink()), at);
+        } else if (partition.highWatermark() > 0 || content.options().refersTo(flag)) {
+            committed =
+                    content.note("committed" + at, Look.QUIET, flag, say("nothing committed"), "–")
+                            .withTip(lag == null ? "" : Tooltips.of(lag));
+            waiting =
+                    content.note(
+                                    "lag" + at,
+                                    Look.QUIET,
+                                    SignMeaning.of(Sign.NOTE, Ink.MUTED, about.getFirst()),
+                                    "–")
+                            .withTip(lag == null ? "" : Tooltips.of(lag));
+        }
+        List<Note> others =
+                new ArrayList<>(group == null ? List.of() : progress(group, id, about, at));
+        // Where an earlier reader continued would look like the answer of the next one.
+        others.removeIf(note ->
+                note.meaning().sign() == Sign.CONTINUED && (owner == null || !owner.isHere()));
+        if (formerOwner != null) {
+            others.add(
+                    content.note(
+                            "moved" + at,
+                            Look.FILLED_PILL,
+                            SignMeaning.of(Sign.NOTE, Ink.ACCENT, about.getFirst()),
+                            say("taken from %s", content.nameOf(formerOwner)),
+                            say("took over"),
+                            say("new")));
+        }
+        return new Reading(
+                owner,
+                lag == null ? Lag.UNKNOWN : lag.lag(),
+                knowsCommits ? committed : null,
+                knowsCommits || content.options().explains(Term.LAG) ? waiting : null,
+                unowned(readers.getFirst(), id, at),
+                others);
+    }
+
+    private Note waiting(PartitionView partition, Lag lag, SignMeaning meaning, String at) {
+        String count = grouped(lag.lag());
+        if (lag.lag() == 0) {
+            return content.note(
+                    "lag" + at, Look.QUIET, SignMeaning.of(Sign.NOTE, Ink.MUTED), count);
+        }
+        // The lag also counts markers and deleted records, which wait for nobody.
+        ReplicaView log = partition.log(partition.leader());
+        boolean areRecords =
+                log != null
+                        && log.transactions().isEmpty()
+                        && Math.max(log.logStartOffset(), log.compactedTo()) <= lag.committed();
+        String text = say(areRecords ? "%s waiting" : "lag %s", count);
+        return content.note(
+                        "lag" + at,
+                        Look.STRONG,
+                        meaning.at(lag.committed(), lag.highWatermark()),
+                        text,
+                        count)
+                .withTip(Tooltips.of(lag));
+    }
+
+    Note unowned(Subject readers, TopicPartition id, String at) {
+        Subject partition = new Subject.OfPartition(id.topic(), id.partition());
+        SignMeaning meaning =
+                SignMeaning.of(Sign.NOBODY_READS, Ink.WARNING_TEXT, readers, partition);
+        return content.note(
+                "nobody-reads" + at, Look.STRONG, meaning, say("nobody reads"), say("nobody"));
+    }
+
+    /// What the texts ask about how far a group has come.
+    private List<Note> progress(
+            GroupView group, TopicPartition id, List<Subject> about, String at) {
+        if (!content.names(Sign.CONTINUED, Sign.POSITION, Sign.READ, Sign.RESET)) {
+            return List.of();
+        }
+        Readings readings =
+                new Readings(new GroupReaders(content, contents).of(group, id), List.of());
+        Ink ink = ClientColours.ink(group);
+        List<Note> all =
+                new ArrayList<>(
+                        continued(
+                                readings,
+                                id,
+                                new SignMeaning(Sign.CONTINUED, about, null, ink),
+                                at));
+        for (Rewind rewind : group.past().resets().rewinds()) {
+            if (rewind.id().equals(id)) {
+                String from = grouped(rewind.from());
+                all.add(
+                        content.note(
+                                "reset" + at,
+                                Look.PILL,
+                                new SignMeaning(Sign.RESET, about, null, ink),
+                                say("before the reset: %s", from),
+                                say("before: %s", from)));
+            }
+        }
+        long next = readings.next();
+        if (next >= 0) {
+            all.add(
+                    content.note(
+                            "reads" + at,
+                            Look.STRONG,
+                            new SignMeaning(Sign.POSITION, about, null, ink).at(next, next + 1),
+                            say("next: %s", grouped(next))));
+        }
+        long read = readings.reader().reads().stream().mapToLong(Read::offset).distinct().count();
+        if (read > 0) {
+            all.add(
+                    content.note(
+                            "read" + at,
+                            Look.STRONG,
+                            new SignMeaning(Sign.READ, about, null, ink)
+                                    .at(0, readings.reader().passed()),
+                            // Earlier owners count too.
+                            "✓ " + say("%s read in all", grouped(read)),
+                            "✓"));
+        }
+        return all.stream().filter(Note::isNamed).toList();
+    }
+
+    private List<Note> continued(
+            Readings readings, TopicPartition id, SignMeaning meaning, String at) {
+        Readings.Break last = readings.lastBreak();
+        // An earlier takeover would look as if the member had gone back.
+        if (last == null
+                || (last.changesMember()
+                        && Traces.hasStayed(readings.reader().group(), id)
+                        && !content.names(new Subject.OfPartition(id.topic(), id.partition())))) {
+            return List.of();
+        }
+        return Stream.ofNullable(Continuation.of(readings, id, false, content))
+                .map(it ->
+                        content.note(
+                                "continued" + at,
+                                Look.PILL,
+                                meaning.at(it.offset(), it.offset() + 1),
+                                it.forms().toArray(String[]::new)))
+                .toList();
+    }
+}
