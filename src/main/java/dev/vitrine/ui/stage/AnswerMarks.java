@@ -36,15 +36,19 @@ public final class AnswerMarks {
     private final DrawingBuilder drawing;
     private final Callout callout;
 
-    private AnswerMarks(Drawing stage, Callout callout) {
+    /// The layer below the cards. Words on the edge of a broker's card stay in front of its ring.
+    private final DrawingBuilder below;
+
+    private AnswerMarks(Drawing stage, Callout callout, DrawingBuilder below) {
+        this.below = below;
         this.stage = stage;
         this.drawing = callout.drawing();
         this.callout = callout;
     }
 
     /// @param stage what is drawn so far
-    static void draw(Callout callout, Drawing stage, StageAnswers answers) {
-        AnswerMarks marks = new AnswerMarks(stage, callout);
+    static void draw(Callout callout, DrawingBuilder below, Drawing stage, StageAnswers answers) {
+        AnswerMarks marks = new AnswerMarks(stage, callout, below);
         marks.offer(answers);
         marks.judge(answers);
     }
@@ -85,9 +89,9 @@ public final class AnswerMarks {
                 Box ring = clearOfWords(spot, boxes.get(part));
                 if (spot.isOffset()) {
                     // A line of the ground makes the dashes visible on a filled cell.
-                    ring(ring, Ink.CARD, OFFERED_WIDTH, Shape.Dash.SOLID);
+                    ring(spot, ring, Ink.CARD, OFFERED_WIDTH, Shape.Dash.SOLID);
                 }
-                ring(ring, Ink.ACCENT, OFFERED_WIDTH, Shape.Dash.DASHED);
+                ring(spot, ring, Ink.ACCENT, OFFERED_WIDTH, Shape.Dash.DASHED);
                 button(spot, index, part, boxes.get(part).union(ring));
             }
             all.addAll(boxes);
@@ -167,13 +171,14 @@ public final class AnswerMarks {
         }
         // A green or red frame around a broker means the in-sync replicas.
         if (ink == Ink.ACCENT || !(spot.thing() instanceof Subject.OfNode)) {
-            boxes.forEach(box -> ring(box, ink, MARKED_WIDTH, Shape.Dash.SOLID));
+            boxes.forEach(box -> ring(spot, box, ink, MARKED_WIDTH, Shape.Dash.SOLID));
         }
         Box pill = callout.draw(boxes.getFirst(), spot.isOffset(), words, ink);
         drawing.add(new DrawnElement(id, DrawnElement.Role.NOTE, words, "", words, pill));
     }
 
-    private void ring(Box box, Ink ink, double width, Shape.Dash dash) {
-        drawing.add(new Shape.Plate(box, RADIUS, null, Tint.of(ink), width, dash));
+    private void ring(Spot spot, Box box, Ink ink, double width, Shape.Dash dash) {
+        DrawingBuilder layer = spot.thing() instanceof Subject.OfNode ? below : drawing;
+        layer.add(new Shape.Plate(box, RADIUS, null, Tint.of(ink), width, dash));
     }
 }

@@ -38,7 +38,7 @@ record Layers(DrawingBuilder below, DrawingBuilder above, DrawingBuilder top, Pl
         Drawing cards = above.drawing(width, height);
         Callout callout = new Callout(top, placer.taken(), area);
         Pins.draw(callout, cards, content);
-        AnswerMarks.draw(callout, cards, content.options().answers());
+        AnswerMarks.draw(callout, below, cards, content.options().answers());
         return new StageDrawing(
                 below.drawing(width, height),
                 cards,

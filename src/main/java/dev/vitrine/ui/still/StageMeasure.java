@@ -7,6 +7,8 @@ import dev.vitrine.ui.draw.DrawnElement.Role;
 import dev.vitrine.ui.draw.LayoutFaults;
 import dev.vitrine.ui.draw.Shape;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -79,8 +81,13 @@ public final class StageMeasure {
                             faults.add(
                                     "texts touch: '%s' and '%s'"
                                             .formatted(label.text(), other.text())));
-            if (isCrossed(label)) {
-                faults.add("a wire runs through '%s'".formatted(label.text()));
+            Shape across = across(label);
+            if (across != null) {
+                faults.add(
+                        "a %s runs through '%s'"
+                                .formatted(
+                                        across instanceof Shape.Plate ? "frame" : "wire",
+                                        label.text()));
             }
         }
         return faults;
@@ -94,23 +101,21 @@ public final class StageMeasure {
                 && Math.abs(left.box().centreY() - right.box().centreY()) < left.box().height() / 2;
     }
 
-    /// A plate hides the lines that were painted before it.
-    private boolean isCrossed(Shape.Label label) {
+    /// The last line or edge in the letters of a text. A plate hides what was painted before it.
+    private @Nullable Shape across(Shape.Label label) {
         Box letters = label.box().inset(GRAZE);
-        boolean isCrossed = false;
+        Shape across = null;
         for (Shape shape : shapes) {
-            if (shape instanceof Shape.Plate plate
-                    && plate.fill() != null
-                    && plate.box().contains(letters)) {
-                isCrossed = false;
-            } else if (shape.reaches(letters)) {
-                isCrossed |= crosses(shape, letters);
+            if (shape instanceof Shape.Plate plate && plate.box().contains(letters)) {
+                across = plate.fill() == null ? across : null;
+            } else if (shape.reaches(letters) && crosses(shape, letters)) {
+                across = shape;
             }
         }
-        return isCrossed;
+        return across;
     }
 
-    private static boolean crosses(Shape shape, Box box) {
+    private boolean crosses(Shape shape, Box box) {
         return switch (shape) {
             case Shape.Wire wire ->
                     IntStream.rangeClosed(0, WIRE_POINTS)
@@ -126,6 +131,15 @@ public final class StageMeasure {
                                                     path.ys().get(i),
                                                     0)
                                             .overlaps(box));
+            case Shape.Line line ->
+                    (line.x1() == line.x2() || line.y1() == line.y2())
+                            && Box.around(line.x1(), line.y1(), line.x2(), line.y2(), 0)
+                                    .overlaps(box);
+            // The halo of a button is translucent, and no frame.
+            case Shape.Plate plate ->
+                    plate.edge() != null
+                            && plate.box().overlaps(box)
+                            && drawing.shapes().contains(plate);
             default -> false;
         };
     }

@@ -62,6 +62,14 @@ class StageMeasureTest {
     }
 
     @Test
+    void aFrameThroughAText() {
+        write(20, "stored");
+        drawing.add(new Shape.Plate(new Box(0, 50, 200, 40), 4, null, TINT, 1, Shape.Dash.DASHED));
+
+        assertThat(measure().faults()).containsExactly("a frame runs through 'stored'");
+    }
+
+    @Test
     void aPillHidesTheWireBelowIt() {
         drawing.add(WIRE);
         drawing.pill(100, 50, "stored", Ink.TEXT, false);

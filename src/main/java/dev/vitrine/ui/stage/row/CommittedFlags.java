@@ -52,7 +52,8 @@ record CommittedFlags(SignLines lines, boolean isNamed, StageOptions options) {
             return null;
         }
         List<String> longer = new ArrayList<>(texts);
-        if (isSubject && reader.committed() >= 0) {
+        // During a question the explanation would be the answer.
+        if (isSubject && reader.committed() >= 0 && options.answers().offered().isEmpty()) {
             longer.addFirst(explained(reader, texts.getFirst()));
         }
         Box flag = above == null ? null : draw(reader, longer, above, null, lines::take);

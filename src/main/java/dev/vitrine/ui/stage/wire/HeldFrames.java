@@ -80,6 +80,9 @@ public record HeldFrames(
     /// How long a dropped frame is shown.
     private static final long SWALLOWED_MS = 3_000;
 
+    /// The frame of the in-sync replicas reaches this far into the gap beside the brokers.
+    private static final double FRAME_AIR = 5;
+
     /// Frames that the tip of a count names.
     private static final int LISTED_MAX = 8;
 
@@ -458,7 +461,7 @@ public record HeldFrames(
                             new Box(at.x() - width / 2, at.y() + reach, width, height),
                             new Box(at.x() + reach, at.y() - height / 2, width, height),
                             new Box(at.x() - reach - width, at.y() - height / 2, width, height))
-                    .filter(box -> isInGap(box) && taken.isFree(box))
+                    .filter(box -> isInGap(box.inset(-FRAME_AIR)) && taken.isFree(box))
                     .findFirst()
                     .ifPresent(box -> drawing.label(box.x(), box.centreY(), text, style, ink, ON));
         }
