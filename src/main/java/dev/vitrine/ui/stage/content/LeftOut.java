@@ -2,6 +2,7 @@ package dev.vitrine.ui.stage.content;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.lesson.Lesson;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
@@ -108,7 +109,7 @@ public record LeftOut(List<String> topics, Set<String> clients) {
         }
         earlier.stream().flatMap(Set::stream).filter(later::contains).forEach(shown::add);
         Set<String> ofChapter = topicsOf(needs.ofChapter(), snapshot);
-        if (fitIntoGrid(ofChapter, snapshot)) {
+        if (fitIntoGrid(ofChapter, needs.outlook(), snapshot)) {
             shown.addAll(ofChapter);
         }
         if (shown.isEmpty()) {
@@ -124,15 +125,18 @@ public record LeftOut(List<String> topics, Set<String> clients) {
         return shown;
     }
 
-    /// Whether one of the topics has several partitions with copies, and all rows can show records.
-    private static boolean fitIntoGrid(Set<String> topics, Snapshot snapshot) {
+    /// Whether the topics make a grid in which all rows can show records.
+    private static boolean fitIntoGrid(Set<String> topics, Outlook outlook, Snapshot snapshot) {
         List<PartitionView> rows =
                 snapshot.partitions().stream()
                         .filter(each -> topics.contains(each.id().topic()))
                         .toList();
-        return rows.size() <= KEPT_ROWS_MAX
-                && rows.stream()
-                        .anyMatch(each -> each.id().partition() > 0 && each.replicas().size() > 1);
+        boolean isGrid =
+                outlook.picture() == Lesson.Picture.GRID
+                        || rows.stream()
+                                .anyMatch(each ->
+                                        each.id().partition() > 0 && each.replicas().size() > 1);
+        return isGrid && rows.size() <= KEPT_ROWS_MAX;
     }
 
     /// Whether its group still counts it as a member, or would have no frame without it.
