@@ -33,6 +33,19 @@ public record Diagnostics(
                     TopicCreation.NONE,
                     List.of());
 
+    public Diagnostics withTables(List<Event.TableChanged> others) {
+        return new Diagnostics(
+                quorum,
+                changes,
+                checks,
+                metrics,
+                incidents,
+                rights,
+                obstacles,
+                topicCreation,
+                others);
+    }
+
     /// How many invariants are violated.
     public long violated() {
         return checks.stream().filter(result -> !result.holds()).count();

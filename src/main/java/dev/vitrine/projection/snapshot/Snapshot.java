@@ -841,6 +841,14 @@ public record Snapshot(
             List<TopicView> otherTopics,
             List<ClientView> otherClients,
             List<GroupView> otherGroups) {
+        return with(otherTopics, otherClients, otherGroups, diagnostics);
+    }
+
+    public Snapshot with(
+            List<TopicView> otherTopics,
+            List<ClientView> otherClients,
+            List<GroupView> otherGroups,
+            Diagnostics otherDiagnostics) {
         return new Snapshot(
                 atMs,
                 controller,
@@ -859,7 +867,7 @@ public record Snapshot(
                 sampled,
                 timeline,
                 traffic,
-                diagnostics);
+                otherDiagnostics);
     }
 
     public Throttling throttling() {

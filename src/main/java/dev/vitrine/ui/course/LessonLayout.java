@@ -5,6 +5,7 @@ import static dev.vitrine.text.Texts.say;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Control;
 import dev.vitrine.lesson.Diagnosis;
+import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.ViewDirective;
@@ -168,6 +169,12 @@ public final class LessonLayout {
                         model.languageProperty())) {
             each.addListener(changed -> showOptions());
         }
+        model.chapterProperty()
+                .addListener((_, before, _) -> {
+                    if (before.intValue() == 0) {
+                        show(snapshot, nowMs);
+                    }
+                });
         showOptions();
         // While the student reads the next sentence, what happened before is no news.
         model.narrationProperty().subscribe(words -> cause.forget());
@@ -463,6 +470,9 @@ public final class LessonLayout {
         answerWelcome(next);
         if (desk != null) {
             desk.show(next);
+        } else if (isShown() && isSettingUp()) {
+            // The arrangement would change with each broker and topic that comes.
+            stage.show(Snapshot.EMPTY, atMs);
         } else if (isShown()) {
             view.setRoom((width, height) -> detail(next, width, height));
             stage.show(next, atMs);
@@ -471,6 +481,14 @@ public final class LessonLayout {
                 cause.take(next, model.termsProperty().get(), model.trial().isShown(), frameMs);
             }
         }
+    }
+
+    private boolean isSettingUp() {
+        Lesson lesson = model.lessonProperty().get();
+        return model.phaseProperty().get() == Phase.RUNNING
+                && model.chapterProperty().get() == 0
+                && lesson != null
+                && !lesson.isChallenge();
     }
 
     private void answerWelcome(Snapshot now) {

@@ -222,17 +222,20 @@ public final class GridWires {
         if (row == null || !frame.hasColumn(broker)) {
             return null;
         }
+        // A record stays in its lane, so that it covers no cell.
+        Point end = in(row, broker, frame.busX()).get(1);
         for (GridFrame.TopicPlace topic : frame.topics()) {
             for (Writer writer : writers) {
                 if (writer.name.equals(client) && topic.topic().name().equals(id.topic())) {
                     List<Point> way = new ArrayList<>();
                     way.addAll(fromCard(writer, topic));
-                    way.addAll(in(row, broker, frame.busX()));
+                    way.add(new Point(frame.busX(), row.laneIn()));
+                    way.add(end);
                     return Route.through(way);
                 }
             }
         }
-        return Route.through(in(row, broker, frame.readers().x()));
+        return Route.through(List.of(new Point(frame.readers().x(), end.y()), end));
     }
 
     /// From a broker to the column of a consumer; null if the row or the consumer is not in view.
@@ -242,7 +245,7 @@ public final class GridWires {
             if (row != null
                     && frame.hasColumn(broker)
                     && place.readers().clients().contains(client)) {
-                return Route.through(out(row, broker, place.frame().x()));
+                return Route.through(out(row, broker, place.frame().x()).subList(1, 3));
             }
         }
         return null;

@@ -12,6 +12,7 @@ import dev.vitrine.ui.draw.DrawingInput;
 import dev.vitrine.ui.draw.DrawingSource;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.draw.Shift;
 import dev.vitrine.ui.draw.TextMeasure;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.log.RecordLink;

@@ -1,10 +1,14 @@
 package dev.vitrine.ui.stage;
 
+import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.DrawnElement.Role;
 import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.draw.Shift;
+import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.draw.TextStyle;
 
 import org.jspecify.annotations.Nullable;
 
@@ -19,12 +23,15 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/// The drawings between two layouts of one zoom level. A shape that both have moves to its new
-/// place. The others fade: first the old ones out, and at the end the new ones in.
+/// The drawings between two layouts of one zoom level. A client's card moves as a whole, with its
+/// new content, and so does a broker or a row that keeps its width and cells. Any other shape that
+/// both layouts have moves to its new place. The rest fades: first the old shapes out, and at the
+/// end the new ones in.
 ///
 /// Shapes have no ids. Two are the same if they look alike and lie in the same card, row or cell. A
 /// pill and its text move or fade together.
@@ -49,6 +56,10 @@ final class MovingShapes {
 
     private static final Set<Role> CARDS =
             EnumSet.of(Role.BROKER, Role.REPLICA, Role.CLIENT, Role.GROUP, Role.MEMBER);
+
+    private static final Set<Role> CLIENTS = EnumSet.of(Role.CLIENT, Role.GROUP, Role.MEMBER);
+
+    private static final Set<TextStyle> NAMES = EnumSet.of(TextStyle.NAME, TextStyle.TITLE);
 
     /// @param owner the id of the element that the shape lies in; empty for none
     private record Key(String owner, Class<?> type, List<@Nullable Object> look) {
@@ -85,7 +96,7 @@ final class MovingShapes {
             } else if (isCard && (isFar(from.x(), to.x()) || isFar(from.y(), to.y()))) {
                 return true;
             } else if ((was.role() == Role.RECORD || was.role() == Role.BROKER)
-                    && (isFar(from.width(), to.width()) || isFar(from.height(), to.height()))) {
+                    && isResized(from, to)) {
                 return true;
             }
         }
@@ -97,13 +108,34 @@ final class MovingShapes {
     }
 
     /// @param way the share of the time, 0 to 1
-    static Drawing between(Drawing here, Drawing there, double way) {
+    static Drawing between(Drawing old, Drawing there, double way) {
+        Drawing here = withOutlinesAsCards(old, there);
         double moved = StageMotion.eased(way / ARRIVED);
-        Map<Shape, Shape> origins = origins(here, there);
+        Map<String, Box> before = boxes(here);
+        Map<String, Box> after = boxes(there);
+        boolean keepsCells = !resizesCells(here, after);
+        List<Key> oldKeys = keys(here, keepsCells);
+        List<Key> keys = keys(there, keepsCells);
+        Map<Shape, Shape> origins = origins(here, oldKeys, there, keys);
+        Set<String> whole = new HashSet<>();
+        for (DrawnElement card : owners(there, keepsCells)) {
+            Box from = before.get(card.id());
+            if (from != null
+                    && (CLIENTS.contains(card.role())
+                            || (keepsCells && !isFar(from.width(), card.bounds().width())))) {
+                whole.add(card.id());
+            }
+        }
         List<Shape> shapes = new ArrayList<>();
-        for (Shape shape : there.shapes()) {
+        for (int i = 0; i < keys.size(); i++) {
+            Shape shape = there.shapes().get(i);
             Shape was = origins.get(shape);
-            if (was != null) {
+            String owner = keys.get(i).owner();
+            Box from = before.get(owner);
+            Box to = after.get(owner);
+            if (whole.contains(owner) && from != null && to != null) {
+                inCard(shape, to, from.towards(to, moved)).ifPresent(shapes::add);
+            } else if (was != null) {
                 shapes.add(towards(was, shape, moved));
             } else if (way > FADES_IN) {
                 shapes.add(
@@ -112,7 +144,9 @@ final class MovingShapes {
         }
         if (way < FADED_OUT) {
             Set<Shape> kept = new HashSet<>(origins.values());
-            here.shapes().stream()
+            IntStream.range(0, oldKeys.size())
+                    .filter(i -> !whole.contains(oldKeys.get(i).owner()))
+                    .mapToObj(here.shapes()::get)
                     .filter(shape -> !kept.contains(shape))
                     .map(shape -> new Shape.Translucent(1 - way / FADED_OUT, List.of(shape)))
                     .forEach(shapes::add);
@@ -121,16 +155,79 @@ final class MovingShapes {
                 there.width(), there.height(), List.copyOf(shapes), elements(here, there, moved));
     }
 
-    /// The old shape for each new one that moves.
-    private static Map<Shape, Shape> origins(Drawing here, Drawing there) {
+    /// The card of a client that has started grows out of its outline.
+    private static Drawing withOutlinesAsCards(Drawing here, Drawing there) {
+        Map<String, Box> before = boxes(here);
+        Map<String, Box> after = boxes(there);
+        List<DrawnElement> all = new ArrayList<>();
+        for (DrawnElement was : here.elements()) {
+            all.add(
+                    after.containsKey(was.id())
+                            ? was
+                            : there.elements().stream()
+                                    .filter(card -> card.role() == Role.CLIENT)
+                                    .filter(card -> !before.containsKey(card.id()))
+                                    .filter(card -> standsFor(was, card))
+                                    .map(card -> card.at(was.bounds()))
+                                    .findFirst()
+                                    .orElse(was));
+        }
+        return new Drawing(here.width(), here.height(), here.shapes(), all);
+    }
+
+    private static boolean standsFor(DrawnElement outline, DrawnElement card) {
+        return outline.value() instanceof SignMeaning meaning
+                && meaning.sign() == null
+                && meaning.about().stream()
+                        .filter(Subject.OfClient.class::isInstance)
+                        .anyMatch(client ->
+                                client.equals(card.subject())
+                                        || (card.value() instanceof SignMeaning its
+                                                && its.about().contains(client)));
+    }
+
+    private static boolean resizesCells(Drawing here, Map<String, Box> after) {
+        return here.elements().stream()
+                .filter(each -> each.role() == Role.RECORD)
+                .anyMatch(cell -> {
+                    Box to = after.get(cell.id());
+                    return to != null && isResized(cell.bounds(), to);
+                });
+    }
+
+    private static boolean isResized(Box from, Box to) {
+        return isFar(from.width(), to.width()) || isFar(from.height(), to.height());
+    }
+
+    /// A shape of a card that is on its way; empty while a growing card has no room for it.
+    private static Optional<Shape> inCard(Shape shape, Box goal, Box now) {
+        if (shape instanceof Shape.Plate it && it.box().equals(goal)) {
+            return Optional.of(
+                    new Shape.Plate(
+                            now, it.radius(), it.fill(), it.edge(), it.edgeWidth(), it.dash()));
+        }
+        Shift shift = new Shift(now.x() - goal.x(), now.y() - goal.y());
+        double outside = Math.min(shape.bounds().bottom(), goal.bottom()) - goal.y() - now.height();
+        if (outside <= REACH) {
+            return Optional.of(shift.of(shape));
+        }
+        // The name of a card is always there.
+        return shape instanceof Shape.Label label && NAMES.contains(label.style())
+                ? Optional.of(new Shift(shift.dx(), shift.dy() - outside + REACH).of(shape))
+                : Optional.empty();
+    }
+
+    /// The old shape for each new one that moves by itself.
+    private static Map<Shape, Shape> origins(
+            Drawing here, List<Key> hereKeys, Drawing there, List<Key> thereKeys) {
         Map<Key, Deque<Shape>> before = new HashMap<>();
-        Iterator<Key> oldKeys = keys(here).iterator();
+        Iterator<Key> oldKeys = hereKeys.iterator();
         for (Shape shape : here.shapes()) {
             before.computeIfAbsent(oldKeys.next(), _ -> new ArrayDeque<>()).add(shape);
         }
         Map<Shape, Shape> origins = new HashMap<>();
         Map<String, List<Move>> lines = new HashMap<>();
-        Iterator<Key> keys = keys(there).iterator();
+        Iterator<Key> keys = thereKeys.iterator();
         for (Shape shape : there.shapes()) {
             Key key = keys.next();
             Deque<Shape> alike = before.get(key);
@@ -171,16 +268,19 @@ final class MovingShapes {
     }
 
     /// The smallest first.
-    private static List<DrawnElement> owners(Drawing drawing) {
+    ///
+    /// @param keepsCells whether the cells keep their size, and so are only a part of their row
+    private static List<DrawnElement> owners(Drawing drawing, boolean keepsCells) {
         return drawing.elements().stream()
-                .filter(each -> CARDS.contains(each.role()) || each.role() == Role.RECORD)
+                .filter(each ->
+                        CARDS.contains(each.role()) || (!keepsCells && each.role() == Role.RECORD))
                 .sorted(Comparator.comparingDouble(each -> each.bounds().area()))
                 .toList();
     }
 
     /// One for each shape, in their order.
-    private static List<Key> keys(Drawing drawing) {
-        List<DrawnElement> owners = owners(drawing);
+    private static List<Key> keys(Drawing drawing, boolean keepsCells) {
+        List<DrawnElement> owners = owners(drawing, keepsCells);
         List<Shape> shapes = drawing.shapes();
         List<Key> keys = new ArrayList<>();
         Map<Key, Integer> texts = new HashMap<>();
@@ -230,8 +330,7 @@ final class MovingShapes {
                     case Shape.Plate it when owner != null && it.box().equals(owner.bounds()) ->
                             look();
                     case Shape.Plate it -> look(it.fill(), it.edge(), it.dash());
-                    case Shape.Label it ->
-                            look(COUNT.matcher(it.text()).replaceAll("0"), it.tint());
+                    case Shape.Label it -> look(COUNT.matcher(it.text()).replaceAll("0"));
                     case Shape.Cells it -> look(it.look(), it.count());
                     case Shape.Line it -> look(it.tint());
                     case Shape.Path it -> look(it.tint(), it.xs().size());

@@ -20,6 +20,7 @@ import dev.vitrine.tools.CommandOutput;
 import dev.vitrine.tools.Tool;
 import dev.vitrine.tools.ToolCommand;
 import dev.vitrine.ui.course.StepReplay;
+import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.HeadlessDrawing;
 import dev.vitrine.ui.run.RunSpan;
 import dev.vitrine.ui.theme.Theme;
@@ -180,7 +181,7 @@ public class LessonFilming extends StillLesson {
                 HeadlessDrawing.run(window().layout()::forgetCause);
             }
             for (int i = 0; before != null && i < LAYOUT_FRAMES; i++) {
-                page.addFrame(format, HeadlessDrawing.of(frames::next));
+                addFrame(format, HeadlessDrawing.of(frames::next));
             }
         }
     }
@@ -213,8 +214,12 @@ public class LessonFilming extends StillLesson {
             var _ = HeadlessDrawing.of(() -> frames.still(format));
         }
         while (HeadlessDrawing.of(() -> frames.advance(replay))) {
-            page.addFrame(format, HeadlessDrawing.of(frames::next));
+            addFrame(format, HeadlessDrawing.of(frames::next));
         }
+    }
+
+    void addFrame(PageFormat format, Drawing frame) {
+        page.addFrame(format, frame);
     }
 
     @Override

@@ -175,6 +175,40 @@ final class TravellingRecordsTest {
     }
 
     @Test
+    void rowAppearsInTheDatabaseWhenItsRecordHasArrived() {
+        kitchenHasFetchedThreeOrders();
+        script.consumed("ann", 0);
+        tableHas(0);
+        draw(script.snapshot(), 0);
+        tableHas(3);
+        script.consumed("ann", 3);
+
+        draw(script.snapshot(), 100);
+        assertThat(shownRows()).isZero();
+
+        draw(script.snapshot(), 100 + RecordFlow.TRAVEL_MS);
+        assertThat(shownRows()).isEqualTo(3);
+    }
+
+    private void tableHas(long rows) {
+        script.emit(
+                new Event.TableChanged(
+                        Event.OUTSIDE,
+                        script.nowMs(),
+                        "guests",
+                        "ann",
+                        false,
+                        false,
+                        rows,
+                        0,
+                        List.of()));
+    }
+
+    private long shownRows() {
+        return stage.drawnSnapshot().diagnostics().tables().getFirst().rows();
+    }
+
+    @Test
     void ticksStayWhenTheConsumerStartsAgain() {
         kitchenHasFetchedThreeOrders();
         script.consumed("ann", 3);

@@ -2,8 +2,10 @@ package dev.vitrine.ui.stage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.theme.Ink;
@@ -62,6 +64,14 @@ final class MovingShapesTest {
         assertThat(between.labels()).extracting(Shape.Label::text).containsExactly("10 sent");
     }
 
+    @Test
+    void cardOfAClientMovesWithItsNewContent() {
+        Drawing between =
+                MovingShapes.between(card(0, "cook", "busy"), card(100, "cook", "left"), HALFWAY);
+
+        assertThat(between.shapes()).isEqualTo(card(50, "cook", "left").shapes());
+    }
+
     /// Only the box is painted again, so letters outside it would stay on the screen.
     @Test
     void textThatGrowsHasItsWholeBoxOnTheWay() {
@@ -71,6 +81,15 @@ final class MovingShapesTest {
                 MovingShapes.between(text(TextStyle.SMALL), large, HALFWAY).labels().getFirst();
 
         assertThat(moving.box().width()).isEqualTo(large.labels().getFirst().box().width());
+    }
+
+    private static Drawing card(double y, String name, String state) {
+        DrawingBuilder drawing = builder();
+        Box box = new Box(0, y, 120, 60);
+        drawing.add(new DrawnElement(name, DrawnElement.Role.CLIENT, name, "", "", box));
+        drawing.label(10, y + 15, name, TextStyle.TITLE, Ink.TEXT, Tint.of(Ink.CARD));
+        drawing.label(10, y + 40, state, TextStyle.BODY, Ink.MUTED, Tint.of(Ink.CARD));
+        return drawing.drawing(400, 200);
     }
 
     private static Drawing text(TextStyle style) {

@@ -7,6 +7,7 @@ import dev.vitrine.lesson.Term;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.Route;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.draw.TakenPlaces;
@@ -15,6 +16,8 @@ import dev.vitrine.ui.stage.content.StageContent;
 import dev.vitrine.ui.stage.geometry.StageGeometry;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
@@ -71,7 +74,7 @@ public final class CopyLines {
                 && content.options().explains(Term.FOLLOWER)
                 && Replication.ofOnly(content).isPresent()
                 && first.width() >= (content.isNarrow() ? NARROW_CARD_WIDTH_MIN : CARD_WIDTH_MIN)
-                && geometry.cards().stream().allMatch(card -> card.x() == first.x());
+                && areStacked(geometry.cards());
     }
 
     public static void draw(
@@ -134,17 +137,43 @@ public final class CopyLines {
         return hasWord ? line.union(drawing.pill(centre, y, text, Ink.hueText(hue), false)) : line;
     }
 
+    /// The way past the cards between a leader and a follower; null if there are none.
+    public static @Nullable Route pastOthers(
+            StageContent content, StageGeometry geometry, int leader, int follower) {
+        List<Integer> order = content.brokers().stream().map(NodeView::id).toList();
+        List<Box> cards = geometry.cards();
+        int from = order.indexOf(leader);
+        int to = order.indexOf(follower);
+        int between = Math.abs(to - from) - 1;
+        if (from < 0 || to < 0 || between < 1 || !areStacked(cards)) {
+            return null;
+        }
+        return Route.of(side(content, cards.get(from), cards.get(to), between - 1));
+    }
+
+    private static boolean areStacked(List<Box> cards) {
+        return cards.stream().allMatch(card -> card.x() == cards.getFirst().x());
+    }
+
     /// It leaves the leader's card at the nearer corner, so that it crosses no consumer's wire.
+    private static Shape.Wire side(StageContent content, Box from, Box to, int lane) {
+        double x =
+                from.right()
+                        + (content.isNarrow()
+                                ? NARROW_LANE_FIRST + lane * NARROW_LANE
+                                : LANE_FIRST + lane * LANE);
+        double start = to.y() > from.y() ? from.bottom() - CORNER : from.y() + CORNER;
+        return new Shape.Wire(
+                x, start, x, Math.round(to.centreY()), PEN, Tint.of(Ink.FAINT), Shape.Dash.SOLID);
+    }
+
     private Box alongTheSide(int follower, Box from, Box to, int lane) {
         boolean down = to.y() > from.y();
         double edge = from.right();
-        double x =
-                edge
-                        + (replication.content().isNarrow()
-                                ? NARROW_LANE_FIRST + lane * NARROW_LANE
-                                : LANE_FIRST + lane * LANE);
-        double start = down ? from.bottom() - CORNER : from.y() + CORNER;
-        double end = Math.round(to.centreY());
+        Shape.Wire side = side(replication.content(), from, to, lane);
+        double x = side.x1();
+        double start = side.y1();
+        double end = side.y2();
         Box line = Box.around(edge, start, x, end, HEAD);
         if (replication.isStopped(follower)) {
             double y = geometry.besideRow(to, down);

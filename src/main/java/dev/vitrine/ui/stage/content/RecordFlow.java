@@ -1,5 +1,8 @@
 package dev.vitrine.ui.stage.content;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.vitrine.event.Event.TableChanged;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.projection.snapshot.PartitionPast.Write;
 import dev.vitrine.projection.snapshot.RequestApi;
@@ -21,9 +24,7 @@ import dev.vitrine.workload.ledger.ReadRun;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,10 +54,6 @@ public final class RecordFlow {
 
     /// Ways at the same time. Beyond this, results are shown at once.
     private static final int WAYS_MAX = 200;
-
-    /// Results of one thing that are still to come. Beyond this, the last one replaces the one
-    /// before.
-    private static final int STEPS_MAX = 500;
 
     /// Where records go.
     public enum Kind {
@@ -105,6 +102,11 @@ public final class RecordFlow {
             return to == other.from;
         }
 
+        private Way leavingAt(long ms) {
+            return new Way(
+                    kind, id, from, to, client, node, source, ms, ms + arrivesMs - departsMs);
+        }
+
         private Way upTo(long end) {
             return new Way(kind, id, from, end, client, node, source, departsMs, arrivesMs);
         }
@@ -126,6 +128,9 @@ public final class RecordFlow {
 
     /// Counts the deliveries of each share group, so that the picture moves until they arrive.
     private final Map<String, Track> delivered = new LinkedHashMap<>();
+
+    /// The tables of the clients' databases, by their names.
+    private final Map<String, Delayed<TableChanged>> tables = new LinkedHashMap<>();
 
     private final List<Way> ways = new ArrayList<>();
     private @Nullable Snapshot seen;
@@ -173,6 +178,7 @@ public final class RecordFlow {
         consumed.clear();
         committed.clear();
         delivered.clear();
+        tables.clear();
         ways.clear();
         seen = null;
         follows = false;
@@ -208,9 +214,9 @@ public final class RecordFlow {
     /// When everything that has happened so far will be shown.
     public long settledAtMs() {
         long last = right == null ? Long.MIN_VALUE : right.settledAtMs();
-        for (Map<?, Track> tracks :
-                List.of(ends, highWatermarks, acknowledged, consumed, delivered)) {
-            for (Track track : tracks.values()) {
+        for (Map<?, ? extends Delayed<?>> tracks :
+                List.of(ends, highWatermarks, acknowledged, consumed, delivered, tables)) {
+            for (Delayed<?> track : tracks.values()) {
                 last = Math.max(last, track.lastAtMs());
             }
         }
@@ -232,7 +238,7 @@ public final class RecordFlow {
             ways.clear();
             seen = null;
         }
-        boolean isFirst = seen == null;
+        boolean isFirst = seen == null || seen.nodes().isEmpty();
         if (now != seen) {
             take(now, reads, isFirst ? Long.MIN_VALUE : frameMs);
             seen = now;
@@ -262,6 +268,7 @@ public final class RecordFlow {
                 takeReads(now, client, client.consumed(), reads, atMs);
             }
         }
+        now.diagnostics().tables().forEach(table -> takeTable(table, atMs));
         for (GroupView group : now.groups()) {
             if (group.isShared()) {
                 takeLocks(now, group, atMs);
@@ -283,6 +290,16 @@ public final class RecordFlow {
                         .set(lag.committed(), Math.max(readAtMs, storedAtMs));
             }
         }
+    }
+
+    /// A consumer reports its rows a moment before the records that they come from.
+    private void takeTable(TableChanged table, long atMs) {
+        Track read = consumed.get(table.client());
+        long shownMs =
+                read == null || atMs == Long.MIN_VALUE
+                        ? atMs
+                        : Math.max(read.lastAtMs(), atMs + Math.round(TRAVEL_MS * times));
+        tables.computeIfAbsent(table.table(), _ -> new Delayed<>(table)).change(table, shownMs);
     }
 
     /// That of the leader; null without one.
@@ -378,6 +395,12 @@ public final class RecordFlow {
                 if (way.departsMs() - other.departsMs() < TOGETHER_MS && other.isContinuedBy(way)) {
                     ways.set(i, other.upTo(way.to()));
                     return other.arrivesMs();
+                }
+                if (way.arrivesMs() < other.arrivesMs()) {
+                    // It would overtake. Behind a slow record it waits until the wire is free.
+                    long ms = way.arrivesMs() - way.departsMs();
+                    boolean isSlow = other.arrivesMs() - other.departsMs() > ms;
+                    return add(way.leavingAt(isSlow ? other.arrivesMs() : other.departsMs()));
                 }
                 break;
             }
@@ -533,7 +556,11 @@ public final class RecordFlow {
                 now.clients().stream().map(client -> show(client, frameMs)).toList();
         List<GroupView> groups =
                 now.groups().stream().map(group -> show(now, group, frameMs)).toList();
-        return now.with(topics, clients, groups);
+        List<TableChanged> shownTables =
+                now.diagnostics().tables().stream()
+                        .map(table -> requireNonNull(tables.get(table.table())).at(frameMs))
+                        .toList();
+        return now.with(topics, clients, groups, now.diagnostics().withTables(shownTables));
     }
 
     private PartitionView show(PartitionView partition, long frameMs) {
@@ -581,61 +608,5 @@ public final class RecordFlow {
                                             end == null ? lag.highWatermark() : end.at(frameMs));
                         })
                         .toList());
-    }
-
-    /// A number that changes at given times.
-    private static final class Track {
-        private record Change(long value, long atMs) {}
-
-        private final Deque<Change> toCome = new ArrayDeque<>();
-        private long value;
-        private long lastAtMs = Long.MIN_VALUE;
-
-        /// The newest value, shown or not.
-        long last() {
-            Change newest = toCome.peekLast();
-            return newest == null ? value : newest.value();
-        }
-
-        long lastAtMs() {
-            return lastAtMs;
-        }
-
-        /// Changes the number at a time, and not before its earlier changes. A lower number takes
-        /// effect at once.
-        ///
-        /// @return when it is shown
-        long set(long next, long atMs) {
-            long last = last();
-            if (next < last || atMs == Long.MIN_VALUE) {
-                toCome.clear();
-                value = next;
-                lastAtMs = atMs;
-            } else if (next > last) {
-                lastAtMs = Math.max(lastAtMs, atMs);
-                if (toCome.size() >= STEPS_MAX) {
-                    toCome.removeLast();
-                }
-                toCome.add(new Change(next, lastAtMs));
-            }
-            return lastAtMs;
-        }
-
-        /// When the number will have reached a value.
-        long whenReached(long wanted, long otherwise) {
-            for (Change change : toCome) {
-                if (change.value() >= wanted) {
-                    return change.atMs();
-                }
-            }
-            return otherwise;
-        }
-
-        long at(long frameMs) {
-            while (!toCome.isEmpty() && toCome.peekFirst().atMs() <= frameMs) {
-                value = toCome.removeFirst().value();
-            }
-            return value;
-        }
     }
 }

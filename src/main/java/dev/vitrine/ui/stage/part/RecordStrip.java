@@ -66,6 +66,10 @@ public record RecordStrip(List<String> texts, List<Double> widths) {
         return widths.stream().mapToDouble(width -> width + GAP).sum() - GAP;
     }
 
+    public Box box(double left, double centreY) {
+        return new Box(Math.round(left), Math.round(centreY - HEIGHT / 2), width(), HEIGHT);
+    }
+
     /// @param isStored false for records that a broker did not take; they have only an edge
     public Box draw(
             DrawingBuilder drawing,
@@ -95,11 +99,10 @@ public record RecordStrip(List<String> texts, List<Double> widths) {
 
     /// @return the box of all cells
     private Box each(double left, double centreY, BiConsumer<Box, String> draw) {
-        double x = Math.round(left);
-        double y = Math.round(centreY - HEIGHT / 2);
-        Box all = new Box(x, y, width(), HEIGHT);
+        Box all = box(left, centreY);
+        double x = all.x();
         for (int i = 0; i < texts.size(); i++) {
-            Box box = new Box(x, y, widths.get(i), HEIGHT);
+            Box box = new Box(x, all.y(), widths.get(i), HEIGHT);
             draw.accept(box, texts.get(i));
             x = box.right() + GAP;
         }

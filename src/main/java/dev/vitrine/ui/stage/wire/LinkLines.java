@@ -15,6 +15,7 @@ import dev.vitrine.ui.draw.Route;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.grid.ZoomLevel;
 import dev.vitrine.ui.stage.broker.BrokerCards;
+import dev.vitrine.ui.stage.broker.CopyLines;
 import dev.vitrine.ui.stage.content.Addresses;
 import dev.vitrine.ui.stage.content.Exchange;
 import dev.vitrine.ui.stage.content.Highlight;
@@ -458,13 +459,19 @@ public final class LinkLines implements Routes {
     @Override
     public @Nullable Route ofRecords(String client, int node, boolean writes, TopicPartition id) {
         Shape.Wire own = wires.get(new Key(client, node, writes, id));
+        ClientView view = content.snapshot().client(client);
+        GroupView group = view == null ? null : content.snapshot().group(view.group());
+        if (own == null && !writes && group != null && group.state().isRebalancing()) {
+            // The consumer works on what it fetched before it gave the partition back.
+            return null;
+        }
         Shape.Wire wire = own == null ? between(client, node, writes) : own;
         return wire == null ? null : Route.of(wire);
     }
 
     @Override
     public @Nullable Route ofCopies(int leader, int follower, TopicPartition id) {
-        return null;
+        return CopyLines.pastOthers(content, geometry, leader, follower);
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.vitrine.ui.draw.Route.Point;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.grid.ZoomLevel;
 import dev.vitrine.ui.stage.broker.BrokerCards;
+import dev.vitrine.ui.stage.broker.CopyLines;
 import dev.vitrine.ui.stage.content.Exchange;
 import dev.vitrine.ui.stage.content.PartitionUse;
 import dev.vitrine.ui.stage.content.StageContent;
@@ -88,7 +89,7 @@ public record NarrowWires(
 
     @Override
     public @Nullable Route ofCopies(int leader, int follower, TopicPartition id) {
-        return null;
+        return CopyLines.pastOthers(content, geometry, leader, follower);
     }
 
     @Override

@@ -30,8 +30,11 @@ import dev.vitrine.ui.theme.Tint;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /// Draws the records of a lesson on their way, as cells with their names: along a client's wire, or
@@ -43,6 +46,7 @@ public record RecordDots(
         Routes routes, StageContent content, RecordContents contents, List<ReplicaShape> replicas) {
     private static final double DOT = 6;
     private static final double HALO = 10;
+    private static final double AIR = 2;
 
     /// An answer has no record.
     private static final double ANSWER = 4;
@@ -66,43 +70,123 @@ public record RecordDots(
         }
     }
 
+    /// Where two meet, the older one passes in front. An answer passes behind records, and all pass
+    /// behind resting records that have names.
+    ///
     /// @param elements those of the cards
     public void draw(
             DrawingBuilder drawing,
             List<Way> ways,
             DrawingInput input,
             List<DrawnElement> elements) {
-        for (Way way : ways) {
+        List<Box> drawn = new ArrayList<>();
+        for (Way way :
+                ways.stream()
+                        .sorted(Comparator.comparing(each -> each.kind() == Kind.ANSWER))
+                        .toList()) {
             double share = way.share(input.frameMs());
             Point at = share <= 0 || share >= 1 ? null : at(way, share);
-            if (at == null) {
-                continue;
+            Traveller it = at == null ? null : traveller(drawing, way, at, input, elements);
+            if (it != null
+                    && drawn.stream().noneMatch(it.box()::overlaps)
+                    && !coversRecord(way, it.box(), elements)) {
+                it.paint().run();
+                drawn.add(it.box());
+                describe(drawing, way, it.box());
             }
-            Box box;
-            if (!routes.hasNamedCells()) {
-                box = dot(drawing, way, at);
-            } else if (way.kind() == Kind.ANSWER) {
-                box =
-                        drawing.pill(
-                                centre(way, at, drawing.pillWidth(say("stored"))),
-                                at.y(),
-                                say("stored"),
-                                Ink.GOOD_TEXT,
-                                true);
+        }
+    }
+
+    private boolean coversRecord(Way way, Box box, List<DrawnElement> elements) {
+        Box inner = box.inset(AIR);
+        return routes.hasNamedCells()
+                && elements.stream()
+                        .anyMatch(each ->
+                                each.role() == DrawnElement.Role.RECORD
+                                        && inner.overlaps(each.bounds())
+                                        && original(way, each) == null);
+    }
+
+    /// The offsets of a leader's cell that a way copies; null for any other element.
+    private static Snapshot.@Nullable Range original(Way way, DrawnElement element) {
+        Subject leader =
+                new Subject.OfReplica(way.id().topic(), way.id().partition(), way.source());
+        return element.role() == DrawnElement.Role.RECORD
+                        && leader.equals(element.subject())
+                        && element.value() instanceof SignMeaning meaning
+                        && meaning.offsets() != null
+                        && meaning.offsets().overlaps(new Snapshot.Range(way.from(), way.to()))
+                ? meaning.offsets()
+                : null;
+    }
+
+    private record Traveller(Box box, Runnable paint) {}
+
+    private Traveller traveller(
+            DrawingBuilder drawing,
+            Way way,
+            Point at,
+            DrawingInput input,
+            List<DrawnElement> elements) {
+        Traveller named = null;
+        if (routes.hasNamedCells()) {
+            if (way.kind() == Kind.ANSWER) {
+                named = answer(drawing, way, at);
             } else if (way.kind() == Kind.COPY && lane(way) == null) {
-                box = copies(drawing, input.palette(), way, share, elements);
+                named = copies(drawing, input.palette(), way, way.share(input.frameMs()), elements);
             } else {
-                RecordStrip strip = RecordStrip.of(drawing, names(way), count(way), STRIP_MAX);
-                double left = centre(way, at, strip.width()) - strip.width() / 2;
-                int hue = content.hue(way.id());
-                box = strip.draw(drawing, input.palette(), left, at.y(), hue, true);
-                if (way.kind() == Kind.SEND && isOneBatch(way)) {
-                    double y = box.bottom() + DrawingBuilder.PILL_HEIGHT;
-                    drawing.pill(box.centreX(), y, say("one request"), Ink.hueText(hue), false);
+                named = strip(drawing, way, at, input, elements);
+            }
+        }
+        return named == null ? dot(drawing, way, at) : named;
+    }
+
+    /// On cards it has a lane of its own, above the wire.
+    private Traveller answer(DrawingBuilder drawing, Way way, Point at) {
+        String text = say("stored");
+        double width = drawing.pillWidth(text);
+        double height = DrawingBuilder.PILL_HEIGHT;
+        double x = centre(way, at, width);
+        double y =
+                content.isGrid() || content.isNarrow()
+                        ? at.y()
+                        : at.y() - (RecordStrip.HEIGHT + height) / 2 - AIR;
+        return new Traveller(
+                new Box(x - width / 2, y - height / 2, width, height),
+                () -> drawing.pill(x, y, text, Ink.GOOD_TEXT, true));
+    }
+
+    /// @return null if the stage has no room for it
+    private @Nullable Traveller strip(
+            DrawingBuilder drawing,
+            Way way,
+            Point at,
+            DrawingInput input,
+            List<DrawnElement> elements) {
+        RecordStrip strip = RecordStrip.of(drawing, names(way), count(way), STRIP_MAX);
+        double left = centre(way, at, strip.width()) - strip.width() / 2;
+        if (way.kind() == Kind.COPY && !content.isGrid()) {
+            // It passes beside the cards.
+            for (DrawnElement each : elements) {
+                if (each.role() == DrawnElement.Role.BROKER) {
+                    left = Math.max(left, each.bounds().right() + AIR);
                 }
             }
-            describe(drawing, way, box == null ? dot(drawing, way, at) : box);
+            if (left + strip.width() > input.width()) {
+                return null;
+            }
         }
+        Box box = strip.box(left, at.y());
+        int hue = content.hue(way.id());
+        return new Traveller(
+                box,
+                () -> {
+                    strip.draw(drawing, input.palette(), box.x(), at.y(), hue, true);
+                    if (way.kind() == Kind.SEND && isOneBatch(way)) {
+                        double y = box.bottom() + DrawingBuilder.PILL_HEIGHT;
+                        drawing.pill(box.centreX(), y, say("one request"), Ink.hueText(hue), false);
+                    }
+                });
     }
 
     /// Keeps what travels between the ends of its way, so that it covers no card and no cell.
@@ -158,7 +242,7 @@ public record RecordDots(
     /// Each cell moves from its place in the leader's row to the same place in the follower's.
     ///
     /// @return null if the leader's row shows none of them
-    private @Nullable Box copies(
+    private @Nullable Traveller copies(
             DrawingBuilder drawing,
             Palette palette,
             Way way,
@@ -169,19 +253,12 @@ public record RecordDots(
         if (from == null || to == null) {
             return null;
         }
-        Subject leader =
-                new Subject.OfReplica(way.id().topic(), way.id().partition(), way.source());
-        Snapshot.Range copied = new Snapshot.Range(way.from(), way.to());
-        List<Box> boxes = new ArrayList<>();
+        Map<Box, String> cells = new LinkedHashMap<>();
         // A truncated record comes after the one that has its offset now, and is not copied.
         Set<Snapshot.Range> taken = new HashSet<>();
         for (DrawnElement each : elements) {
-            if (each.role() == DrawnElement.Role.RECORD
-                    && leader.equals(each.subject())
-                    && each.value() instanceof SignMeaning meaning
-                    && meaning.offsets() != null
-                    && meaning.offsets().overlaps(copied)
-                    && taken.add(meaning.offsets())) {
+            Snapshot.Range offsets = original(way, each);
+            if (offsets != null && taken.add(offsets)) {
                 Box cell = each.bounds();
                 Box box =
                         new Box(
@@ -189,11 +266,17 @@ public record RecordDots(
                                 cell.y() + (to.y() - from.y()) * share,
                                 cell.width(),
                                 cell.height());
-                RecordStrip.cell(drawing, palette, box, each.text(), content.hue(way.id()));
-                boxes.add(box);
+                cells.put(box, each.text());
             }
         }
-        return boxes.isEmpty() ? null : Box.union(boxes);
+        int hue = content.hue(way.id());
+        return cells.isEmpty()
+                ? null
+                : new Traveller(
+                        Box.union(List.copyOf(cells.keySet())),
+                        () ->
+                                cells.forEach((box, text) ->
+                                        RecordStrip.cell(drawing, palette, box, text, hue)));
     }
 
     private @Nullable Point at(Way way, double share) {
@@ -229,19 +312,15 @@ public record RecordDots(
                 .orElse(null);
     }
 
-    private Box dot(DrawingBuilder drawing, Way way, Point at) {
+    private Traveller dot(DrawingBuilder drawing, Way way, Point at) {
         boolean isAnswer = way.kind() == Kind.ANSWER;
         Ink ink = isAnswer ? Ink.GOOD : Ink.hue(content.hue(way.id()));
         double radius = isAnswer ? ANSWER : DOT;
-        drawing.add(
+        Shape dot =
                 new Shape.Dot(
-                        at.x(),
-                        at.y(),
-                        radius,
-                        Tint.of(ink),
-                        Tint.mix(ink, 0.28, Ink.STAGE),
-                        HALO));
-        return new Box(at.x() - HALO, at.y() - HALO, 2 * HALO, 2 * HALO);
+                        at.x(), at.y(), radius, Tint.of(ink), Tint.mix(ink, 0.28, Ink.STAGE), HALO);
+        return new Traveller(
+                Box.around(at.x(), at.y(), at.x(), at.y(), HALO), () -> drawing.add(dot));
     }
 
     private static void describe(DrawingBuilder drawing, Way way, Box box) {

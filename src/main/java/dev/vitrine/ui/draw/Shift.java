@@ -1,16 +1,11 @@
-package dev.vitrine.ui.sides;
-
-import dev.vitrine.ui.draw.Box;
-import dev.vitrine.ui.draw.Drawing;
-import dev.vitrine.ui.draw.DrawingBuilder;
-import dev.vitrine.ui.draw.Shape;
+package dev.vitrine.ui.draw;
 
 import java.util.List;
 
-/// Moves a whole drawing to its place in a larger one.
-record Shift(double dx, double dy) {
+/// Moves a shape, or a whole drawing to its place in a larger one.
+public record Shift(double dx, double dy) {
     /// @param prefix keeps the ids of the elements unique
-    void copy(Drawing from, String prefix, DrawingBuilder to) {
+    public void copy(Drawing from, String prefix, DrawingBuilder to) {
         from.shapes().forEach(shape -> to.add(of(shape)));
         from.elements().forEach(each -> to.add(each.copy(prefix, of(each.bounds()))));
     }
@@ -19,7 +14,7 @@ record Shift(double dx, double dy) {
         return new Box(box.x() + dx, box.y() + dy, box.width(), box.height());
     }
 
-    private Shape of(Shape shape) {
+    public Shape of(Shape shape) {
         return switch (shape) {
             case Shape.Plate s ->
                     new Shape.Plate(

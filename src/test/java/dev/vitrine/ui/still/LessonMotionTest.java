@@ -1,0 +1,133 @@
+package dev.vitrine.ui.still;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.vitrine.Sweep;
+import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.Lesson.Step;
+import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.live.ClusterConfig;
+import dev.vitrine.player.Audience;
+import dev.vitrine.player.Player;
+import dev.vitrine.player.SnapshotFeed;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.ui.draw.Drawing;
+import dev.vitrine.ui.draw.DrawingInput;
+import dev.vitrine.ui.draw.DrawingSource;
+import dev.vitrine.ui.draw.HeadlessDrawing;
+import dev.vitrine.ui.draw.Picture;
+import dev.vitrine.ui.draw.TextMeasure;
+import dev.vitrine.ui.theme.Theme;
+import dev.vitrine.ui.web.PageFormat;
+
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestFactory;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/// Plays the shipped lessons frame by frame, and looks for [MotionFaults]. The frames of each fault
+/// stay in `target/motion`. `-Dlessons=epochs,racks` selects lessons.
+@Tag("slow")
+final class LessonMotionTest {
+    private static final Path SCENARIOS = Path.of("scenarios");
+    private static final Path FOLDER = Path.of("target", "motion");
+
+    private final LessonLibrary library = new LessonLibrary(SCENARIOS, LessonLibrary.ENGLISH);
+
+    @TestFactory
+    Stream<DynamicTest> motionIsCalm() {
+        return Stream.concat(library.files().stream(), Stream.of(SCENARIOS.resolve("welcome.json")))
+                .map(library::open)
+                .filter(lesson -> Sweep.has(lesson.id()))
+                .map(lesson -> DynamicTest.dynamicTest(lesson.id(), () -> check(lesson)));
+    }
+
+    private void check(Lesson lesson) throws InterruptedException, IOException {
+        Map<String, List<Drawing>> faults = faults(lesson);
+        for (Map.Entry<String, List<Drawing>> each : faults.entrySet()) {
+            String name = (lesson.id() + " " + each.getKey()).replaceAll("[^\\w.]+", "-");
+            for (int i = 0; i < each.getValue().size(); i++) {
+                keep(each.getValue().get(i), FOLDER.resolve(name).resolve(i + ".png"));
+            }
+        }
+        assertThat(faults.keySet()).as(lesson.id()).isEmpty();
+    }
+
+    private Map<String, List<Drawing>> faults(Lesson lesson) throws InterruptedException {
+        HeadlessDrawing.start();
+        Map<String, List<Drawing>> faults = new LinkedHashMap<>();
+        MotionFaults measure = new MotionFaults();
+        try (LessonRecording left = new LessonRecording();
+                LessonRecording right = new LessonRecording();
+                SnapshotFeed feed = new SnapshotFeed(left.hub());
+                Player player =
+                        Player.open(
+                                lesson,
+                                lesson.timings(),
+                                left.hub(),
+                                right.hub(),
+                                ClusterConfig::repeatable);
+                LessonFilming filming =
+                        new LessonFilming(new Audience() {}, player, feed, library, left, right) {
+                            private String step = "";
+
+                            @Override
+                            public void onStep(String number, Step begun) {
+                                step = number;
+                                super.onStep(number, begun);
+                            }
+
+                            @Override
+                            void addFrame(PageFormat format, Drawing frame) {
+                                if (format == PageFormat.WIDE) {
+                                    measure.of(frame)
+                                            .forEach(it ->
+                                                    faults.putIfAbsent(
+                                                            step + " " + it, measure.recent()));
+                                }
+                            }
+                        }) {
+            player.setHurrying(true);
+            assertThat(player.play(filming).broken()).isEmpty();
+        }
+        return faults;
+    }
+
+    private static void keep(Drawing frame, Path file) throws IOException {
+        DrawingSource source =
+                new DrawingSource() {
+                    @Override
+                    public String id() {
+                        return "frame";
+                    }
+
+                    @Override
+                    public String describe(Snapshot snapshot) {
+                        return "";
+                    }
+
+                    @Override
+                    public Drawing draw(DrawingInput input, TextMeasure measure) {
+                        return frame;
+                    }
+                };
+        Picture.write(
+                HeadlessDrawing.of(() ->
+                        Picture.of(
+                                source,
+                                Snapshot.EMPTY,
+                                0,
+                                null,
+                                Theme.LIGHT,
+                                frame.width(),
+                                frame.height(),
+                                1)),
+                file);
+    }
+}
