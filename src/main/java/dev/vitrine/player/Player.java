@@ -57,6 +57,9 @@ import java.util.function.UnaryOperator;
 /// The cluster and the clients run from `open` to `close`. So the user can act before, during and
 /// after the lesson.
 public final class Player implements AutoCloseable {
+    /// How long the first step waits for the consumers. In some lessons they cannot join.
+    private static final long JOINING_MS_MAX = 3_000;
+
     private final Lesson lesson;
     private final LiveRun run;
     private final Cluster cluster;
@@ -310,10 +313,28 @@ public final class Player implements AutoCloseable {
     private void setUp(Audience audience) throws InterruptedException {
         observer.awaitReady(ActionRunner.READY_MAX);
         stepActions.setUp(lesson.topology().actions(), audience);
+        // Time stands still while a person reads the first step, so a group could not form then.
+        if (audience.isPerson()
+                && !lesson.chapters().getFirst().steps().getFirst().guidance().running()) {
+            var _ = observer.await(Player::haveJoined, JOINING_MS_MAX);
+        }
         if (right != null) {
             right.setReady();
         }
         repairs.settle();
+    }
+
+    /// Whether each running consumer with a group is a member of it, and no group rebalances.
+    private static boolean haveJoined(Snapshot now) {
+        return now.clients().stream()
+                .filter(client -> client.inApp() && client.isHere() && !client.group().isEmpty())
+                .allMatch(client -> {
+                    Snapshot.GroupView group = now.group(client.group());
+                    return group != null
+                            && !group.state().isRebalancing()
+                            && group.members().stream()
+                                    .anyMatch(member -> member.clientId().equals(client.name()));
+                });
     }
 
     // ---- steps ---------------------------------------------------------------------------------

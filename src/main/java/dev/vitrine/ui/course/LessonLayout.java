@@ -169,7 +169,7 @@ public final class LessonLayout {
                         model.languageProperty())) {
             each.addListener(changed -> showOptions());
         }
-        model.chapterProperty()
+        model.stepProperty()
                 .addListener((_, before, _) -> {
                     if (before.intValue() == 0) {
                         show(snapshot, nowMs);
@@ -486,7 +486,7 @@ public final class LessonLayout {
     private boolean isSettingUp() {
         Lesson lesson = model.lessonProperty().get();
         return model.phaseProperty().get() == Phase.RUNNING
-                && model.chapterProperty().get() == 0
+                && model.stepProperty().get() == 0
                 && lesson != null
                 && !lesson.isChallenge();
     }

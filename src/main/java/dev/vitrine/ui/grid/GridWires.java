@@ -203,7 +203,10 @@ public final class GridWires {
             x = window.x(Math.clamp(row.partition().logEnd(), window.from() + 1, window.to()));
         }
         double y = row.laneOut();
-        return List.of(new Point(x, cells.centreY()), new Point(x, y), new Point(toX, y));
+        // An empty log has an outline, and the wire begins at its edge.
+        double top =
+                row.isTall() && row.partition().logEnd() == 0 ? cells.bottom() : cells.centreY();
+        return List.of(new Point(x, top), new Point(x, y), new Point(toX, y));
     }
 
     /// The part of a tall row's lane that lies before the brokers; null for another row.

@@ -137,7 +137,8 @@ public final class CopyLines {
         return hasWord ? line.union(drawing.pill(centre, y, text, Ink.hueText(hue), false)) : line;
     }
 
-    /// The way past the cards between a leader and a follower; null if there are none.
+    /// The way past the cards between a leader and a follower, along the arrow or around a broker
+    /// that is down; null where a copy moves straight to its place.
     public static @Nullable Route pastOthers(
             StageContent content, StageGeometry geometry, int leader, int follower) {
         List<Integer> order = content.brokers().stream().map(NodeView::id).toList();
@@ -148,7 +149,12 @@ public final class CopyLines {
         if (from < 0 || to < 0 || between < 1 || !areStacked(cards)) {
             return null;
         }
-        return Route.of(side(content, cards.get(from), cards.get(to), between - 1));
+        boolean allAreUp =
+                order.subList(Math.min(from, to) + 1, Math.max(from, to)).stream()
+                        .allMatch(content::isUp);
+        return allAreUp && !areDrawn(content, geometry)
+                ? null
+                : Route.of(side(content, cards.get(from), cards.get(to), between - 1));
     }
 
     private static boolean areStacked(List<Box> cards) {

@@ -139,7 +139,11 @@ record ProducerSummary(
                         ? (results.failed() == 0 ? say("%s, no error", sent) : sent)
                         : sent + ", " + say("%s stored", grouped(results.acknowledged()));
         parts.addAll(lines(known, TextStyle.BODY, producer.isHere() ? Ink.TEXT : Ink.MUTED));
-        if (lingering > 0 && !showsBatch) {
+        // By default a record lingers for a few milliseconds, and the words would only blink.
+        boolean isOfNote =
+                content.options().explains(Term.BATCH)
+                        || producer.settings().containsKey(BatchSettings.LINGER);
+        if (lingering > 0 && !showsBatch && isOfNote) {
             String words =
                     content.options().explains(Term.BATCH)
                             ? say("%s still in its batch", grouped(lingering))
