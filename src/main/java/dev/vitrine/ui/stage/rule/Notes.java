@@ -19,17 +19,9 @@ import java.util.stream.Stream;
 final class Notes {
     private final StageContent content;
     private final RecordContents contents;
-    private final List<Note> all;
-    private final boolean takesOnlyNamed;
+    private final List<Note> all = new ArrayList<>();
 
     Notes(StageContent content, RecordContents contents) {
-        this(content, contents, new ArrayList<>(), false);
-    }
-
-    private Notes(
-            StageContent content, RecordContents contents, List<Note> all, boolean takesOnlyNamed) {
-        this.all = all;
-        this.takesOnlyNamed = takesOnlyNamed;
         this.content = content;
         this.contents = contents;
     }
@@ -48,14 +40,7 @@ final class Notes {
 
     /// For news, which each step shows.
     void add(Note note) {
-        if (!takesOnlyNamed || content.options().refersTo(note.meaning())) {
-            all.add(content.marked(note));
-        }
-    }
-
-    /// The same notes, for a thing whose news the step shows only if a text refers to them.
-    Notes onlyNamed() {
-        return new Notes(content, contents, all, true);
+        all.add(content.marked(note));
     }
 
     /// For what a step with references shows only if one of them is to a sign of this kind.

@@ -47,15 +47,17 @@ final class ReadingRule implements SignRule {
                         .filter(group -> !content.isBesideThePoint(group, replica.id()))
                         .toList();
         for (GroupView group : replica.groups()) {
-            Notes its = groups.contains(group) ? notes : notes.onlyNamed();
             Readings readings = replica.readings(group, notes.contents());
-            ofGroup(replica, readings, its);
-            Notes words = groups.size() == 1 || content.isAbout(group) ? its : its.onlyNamed();
+            boolean matters = groups.contains(group);
+            if (matters) {
+                ofGroup(replica, readings, notes);
+            }
+            boolean isNews = matters && (groups.size() == 1 || content.isAbout(group));
             boolean isOneOfSeveral = content.readingGroups().shown(replica.id()).size() > 1;
             Notes.runs(
                             readings.cells(),
                             cell -> word(replica, content, cell, readings, isOneOfSeveral))
-                    .forEach(words::add);
+                    .forEach(isNews ? notes::add : notes::addIfNamed);
         }
         if (replica.isLeader()
                 && (groups.isEmpty() || notes.content().names(Sign.DEAD_LETTER))
