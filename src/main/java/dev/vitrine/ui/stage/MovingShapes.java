@@ -206,14 +206,15 @@ final class MovingShapes {
                     new Shape.Plate(
                             now, it.radius(), it.fill(), it.edge(), it.edgeWidth(), it.dash()));
         }
-        Shift shift = new Shift(now.x() - goal.x(), now.y() - goal.y());
-        double outside = Math.min(shape.bounds().bottom(), goal.bottom()) - goal.y() - now.height();
-        if (outside <= REACH) {
-            return Optional.of(shift.of(shape));
-        }
+        Box box = shape.bounds();
+        double below =
+                Math.max(
+                        0, Math.min(box.bottom(), goal.bottom()) - goal.y() - now.height() - REACH);
+        double beside = Math.min(box.right(), goal.right()) - goal.x() - now.width() - REACH;
         // The name of a card is always there.
-        return shape instanceof Shape.Label label && NAMES.contains(label.style())
-                ? Optional.of(new Shift(shift.dx(), shift.dy() - outside + REACH).of(shape))
+        boolean isName = shape instanceof Shape.Label label && NAMES.contains(label.style());
+        return isName || (below == 0 && beside <= 0)
+                ? Optional.of(new Shift(now.x() - goal.x(), now.y() - goal.y() - below).of(shape))
                 : Optional.empty();
     }
 

@@ -72,6 +72,19 @@ final class MovingShapesTest {
         assertThat(between.shapes()).isEqualTo(card(50, "cook", "left").shapes());
     }
 
+    @Test
+    void cardThatWidensShowsOnlyWhatFits() {
+        DrawingBuilder narrow = builder();
+        narrow.add(
+                new DrawnElement(
+                        "cook", DrawnElement.Role.CLIENT, "", "", "", new Box(0, 0, 50, 60)));
+
+        Drawing between =
+                MovingShapes.between(narrow.drawing(400, 200), card(0, "cook", "took it over"), 0);
+
+        assertThat(between.labels()).extracting(Shape.Label::text).containsExactly("cook");
+    }
+
     /// Only the box is painted again, so letters outside it would stay on the screen.
     @Test
     void textThatGrowsHasItsWholeBoxOnTheWay() {

@@ -76,7 +76,10 @@ final class MotionFaults {
         if (frame.shapes().stream().anyMatch(MotionFaults::isFadingLevel)) {
             lastSeen.clear();
         }
-        Map<String, List<Box>> texts = names(frame);
+        Set<String> names = names(frame);
+        // A card without room is counted in a "+2" for that time.
+        lastSeen.keySet().retainAll(names);
+        Map<String, List<Box>> texts = places(frame, names);
         texts.forEach((text, places) -> {
             Seen last = lastSeen.put(text, new Seen(frames, places));
             if (last != null
@@ -129,15 +132,17 @@ final class MotionFaults {
     }
 
     /// Those of brokers and clients. Other words may come and go with the cluster's state.
-    private static Map<String, List<Box>> names(Drawing frame) {
-        Set<String> names =
-                frame.elements().stream()
-                        .filter(each ->
-                                each.role() == Role.BROKER
-                                        || each.role() == Role.CLIENT
-                                        || each.id().contains("outline-"))
-                        .map(DrawnElement::text)
-                        .collect(Collectors.toSet());
+    private static Set<String> names(Drawing frame) {
+        return frame.elements().stream()
+                .filter(each ->
+                        each.role() == Role.BROKER
+                                || each.role() == Role.CLIENT
+                                || each.id().contains("outline-"))
+                .map(DrawnElement::text)
+                .collect(Collectors.toSet());
+    }
+
+    private static Map<String, List<Box>> places(Drawing frame, Set<String> names) {
         return LayoutFaults.flat(frame.shapes()).stream()
                 .filter(Shape.Label.class::isInstance)
                 .map(Shape.Label.class::cast)
