@@ -54,6 +54,7 @@ final class ReferenceLightsTest {
         Fx.on(() -> {
             LessonModel model = screen.window().lesson();
             model.begin(library.open(library.find("first-record").orElseThrow()));
+            model.stepProperty().set(1);
             model.references().allProperty().set(List.of(BROKER));
             model.narrationProperty().set(BROKER.text());
             screen.window().layout().show(snapshot, snapshot.atMs());

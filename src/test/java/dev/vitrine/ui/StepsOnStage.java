@@ -92,7 +92,20 @@ public final class StepsOnStage extends StepAudience {
     @Override
     public void onStepDone(String number, Step step, Snapshot snapshot) {
         LessonMoment moment = moment(number, step.explanation(), "", List.of(), List.of());
-        faults.addAll(Fx.on(() -> look(moment, snapshot)));
+        // As for a student, time stands still. A closed client is forgotten after some seconds,
+        // and on a busy computer looking takes that long.
+        var clock = player.run().cluster().clock();
+        boolean pauses = !clock.isPaused();
+        if (pauses) {
+            clock.pause();
+        }
+        try {
+            faults.addAll(Fx.on(() -> look(moment, snapshot)));
+        } finally {
+            if (pauses) {
+                clock.resume();
+            }
+        }
     }
 
     private List<String> look(LessonMoment moment, Snapshot snapshot) {
