@@ -25,6 +25,7 @@ import dev.vitrine.ui.log.StoredBatch;
 import dev.vitrine.ui.stage.StageLayout;
 import dev.vitrine.ui.stage.content.RecordContents;
 import dev.vitrine.ui.stage.content.StageOptions;
+import dev.vitrine.ui.still.StageMeasure;
 import dev.vitrine.ui.theme.Theme;
 import dev.vitrine.workload.ledger.GroupPosition;
 import dev.vitrine.workload.ledger.RecordFate;
@@ -281,6 +282,19 @@ final class ProducerSignsTest {
 
         assertThat(texts(Sign.BATCH_BYTES))
                 .containsExactly("0.5 kB, not compressed", "gzip: 0.2 kB instead of 0.7 kB");
+    }
+
+    /// All bars have the scale of the fullest batch, so an outline may end anywhere in its bracket.
+    @Test
+    void sizesStayClearOfTheOutlineOfTheirBar() {
+        shop(Map.of("compression.type", "gzip"));
+        store(true, 1);
+        store(true, "gzip", 210, new int[] {2, 3, 4, 5});
+
+        Drawing drawing = draw(Sign.BATCH_BYTES);
+
+        assertThat(drawing.labels()).anyMatch(label -> label.text().startsWith("gzip: 0.2 kB"));
+        assertThat(new StageMeasure(drawing).faults()).isEmpty();
     }
 
     @Test

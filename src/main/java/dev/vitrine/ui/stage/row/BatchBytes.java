@@ -16,6 +16,8 @@ import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -80,23 +82,15 @@ record BatchBytes(SignLines lines, Ink ink) {
                         null,
                         0,
                         Shape.Dash.SOLID));
-        boolean isInside = 2 * width >= span.width();
-        double room = (isInside ? width : span.width() - width) - 2 * PADDING;
+        Box bar = SignLines.in(whole, whole.x(), width);
         List<String> texts = texts(batch);
-        String text =
-                texts.stream()
-                        .filter(each -> drawing.width(each, TextStyle.STRONG) <= room)
-                        .findFirst()
-                        .orElse(texts.getLast());
-        if (drawing.width(text, TextStyle.STRONG) <= room + PADDING) {
-            drawing.label(
-                    whole.x() + (isInside ? 0 : width) + PADDING,
-                    whole.centreY(),
-                    text,
-                    TextStyle.STRONG,
-                    isInside ? lines.track().palette().letterOn(fill) : ink,
-                    isInside ? fill : lines.track().on());
-        }
+        write(
+                texts,
+                bar,
+                List.of(
+                        bar,
+                        SignLines.in(whole, bar.right(), whole.right() - bar.right()),
+                        SignLines.in(whole, whole.right(), span.right() - whole.right())));
         for (Sign sign : List.of(Sign.BATCH, Sign.BATCH_BYTES)) {
             Box box =
                     sign == Sign.BATCH
@@ -108,6 +102,28 @@ record BatchBytes(SignLines lines, Ink ink) {
                     box,
                     new SignMeaning(sign, about, null, ink).at(batch.from(), batch.to()));
         }
+    }
+
+    /// Writes the longest text that fits, into the widest place.
+    ///
+    /// @param places the bar, the rest of its outline, and the room after the outline
+    private void write(List<String> texts, Box bar, List<Box> places) {
+        DrawingBuilder drawing = lines.drawing();
+        Box place = Collections.max(places, Comparator.comparingDouble(Box::width));
+        boolean isOnBar = place.equals(bar);
+        Tint fill = Tint.of(ink);
+        texts.stream()
+                .filter(each ->
+                        drawing.width(each, TextStyle.STRONG) <= place.width() - 2 * PADDING)
+                .findFirst()
+                .ifPresent(text ->
+                        drawing.label(
+                                place.x() + PADDING,
+                                place.centreY(),
+                                text,
+                                TextStyle.STRONG,
+                                isOnBar ? lines.track().palette().letterOn(fill) : ink,
+                                isOnBar ? fill : lines.track().on()));
     }
 
     /// The longest first.
