@@ -65,6 +65,11 @@ public final class StepEnd {
         return atMs;
     }
 
+    /// Whether a [#moment] has had all that the clients had done by then.
+    public boolean isReported() {
+        return step == null || isReported;
+    }
+
     /// The state for a picture.
     public Moment moment() {
         if (step == null) {

@@ -109,12 +109,12 @@ final class StillSnapshots {
 
     /// The state for a picture, as soon as the cluster is at rest. For the player's thread.
     ///
-    /// @param varies from [#varies]; then the picture shows work in progress, without a wait
+    /// @param varies from [#varies]; then the picture shows work in progress
     Snapshot next(boolean varies) {
         StepEnd end = player.stepEnd();
         long endMs = end.atMs() + WAIT_MS_MAX / clock.slowdown();
         try {
-            while (!varies && !end.moment().isPast() && !isAtRest() && clock.nowMs() < endMs) {
+            while (!end.moment().isPast() && !isReady(end, varies) && clock.nowMs() < endMs) {
                 player.awaitMore(POLL_MS);
             }
         } catch (InterruptedException e) {
@@ -151,6 +151,13 @@ final class StillSnapshots {
     /// The state of the second cluster that belongs to the last [#next]; empty for none.
     Snapshot onRight() {
         return onRight;
+    }
+
+    /// The totals of a producer that sends by itself are always a little behind.
+    private boolean isReady(StepEnd end, boolean varies) {
+        return varies
+                ? end.isReported() || clock.isPaused() || !workload.sendingProducers().isEmpty()
+                : isAtRest();
     }
 
     private boolean isAtRest() {
