@@ -144,14 +144,23 @@ public final class GridWires {
             return;
         }
         boolean isUp = scene.isUp(leader);
+        Box cells = frame.cells(row, leader);
         if (isWritten) {
-            List<Point> way = in(row, leader, frame.busX());
+            Point entry = entry(row, leader);
+            List<Point> way =
+                    List.of(
+                            new Point(frame.busX(), entry.y()),
+                            entry,
+                            new Point(entry.x(), cells.y()));
             Tint tint = isUp ? tint(row, SHARE) : Tint.of(Ink.DANGER);
             path(drawing, way, tint, isUp ? Shape.Dash.SOLID : Shape.Dash.DASHED);
         }
         double x = readersX(row);
         if (isUp && x > 0 && row.hasSecondLine()) {
-            List<Point> way = out(row, leader, x);
+            Point exit = exit(row, leader);
+            // An empty log has an outline, and the wire begins at its edge.
+            double top = row.partition().logEnd() == 0 ? cells.bottom() : cells.centreY();
+            List<Point> way = List.of(new Point(exit.x(), top), exit, new Point(x, exit.y()));
             path(drawing, way, tint(row, SHARE), Shape.Dash.SOLID);
         }
     }
@@ -183,30 +192,24 @@ public final class GridWires {
                         dash));
     }
 
-    private List<Point> in(GridRow row, int broker, double fromX) {
-        Box cells = frame.cells(row, broker);
-        double x = cells.x() + INSET;
-        double y = row.laneIn();
-        return List.of(
-                new Point(fromX, y), new Point(x, y), new Point(x, row.isTall() ? cells.y() : y));
+    /// Where a record leaves its lane for a broker's cells. It travels only that far, so that it
+    /// covers no cell.
+    private Point entry(GridRow row, int broker) {
+        return new Point(frame.cells(row, broker).x() + INSET, row.laneIn());
     }
 
-    private List<Point> out(GridRow row, int broker, double toX) {
+    /// Where a record enters the lane of the readers: behind the last one of the log.
+    private Point exit(GridRow row, int broker) {
         Box cells = frame.cells(row, broker);
-        double x = cells.right() + INSET;
-        if (row.isTall()) {
-            OffsetWindow window =
-                    windows.computeIfAbsent(
-                            cells,
-                            _ -> new RowWindows(scene, frame.level()).of(row.partition(), cells));
-            // It leaves from behind the last record.
-            x = window.x(Math.clamp(row.partition().logEnd(), window.from() + 1, window.to()));
+        if (!row.isTall()) {
+            return new Point(cells.right() + INSET, row.laneOut());
         }
-        double y = row.laneOut();
-        // An empty log has an outline, and the wire begins at its edge.
-        double top =
-                row.isTall() && row.partition().logEnd() == 0 ? cells.bottom() : cells.centreY();
-        return List.of(new Point(x, top), new Point(x, y), new Point(toX, y));
+        OffsetWindow window =
+                windows.computeIfAbsent(
+                        cells,
+                        _ -> new RowWindows(scene, frame.level()).of(row.partition(), cells));
+        long end = Math.clamp(row.partition().logEnd(), window.from() + 1, window.to());
+        return new Point(window.x(end), row.laneOut());
     }
 
     /// The part of a tall row's lane that lies before the brokers; null for another row.
@@ -225,20 +228,31 @@ public final class GridWires {
         if (row == null || !frame.hasColumn(broker)) {
             return null;
         }
-        // A record stays in its lane, so that it covers no cell.
-        Point end = in(row, broker, frame.busX()).get(1);
+        return Route.through(fromProducer(client, id, entry(row, broker)));
+    }
+
+    /// From a broker to a producer, in the lane below the cells; null if the row is not in view.
+    public @Nullable Route answered(String client, int broker, TopicPartition id) {
+        GridRow row = frame.row(id);
+        return row == null || !frame.hasColumn(broker)
+                ? null
+                : Route.through(
+                        fromProducer(client, id, new Point(entry(row, broker).x(), row.laneOut()))
+                                .reversed());
+    }
+
+    private List<Point> fromProducer(String client, TopicPartition id, Point atBroker) {
+        List<Point> way = new ArrayList<>();
         for (GridFrame.TopicPlace topic : frame.topics()) {
             for (Writer writer : writers) {
                 if (writer.name.equals(client) && topic.topic().name().equals(id.topic())) {
-                    List<Point> way = new ArrayList<>();
                     way.addAll(fromCard(writer, topic));
-                    way.add(new Point(frame.busX(), row.laneIn()));
-                    way.add(end);
-                    return Route.through(way);
                 }
             }
         }
-        return Route.through(List.of(new Point(frame.readers().x(), end.y()), end));
+        way.add(new Point(way.isEmpty() ? frame.readers().x() : frame.busX(), atBroker.y()));
+        way.add(atBroker);
+        return way;
     }
 
     /// From a broker to the column of a consumer; null if the row or the consumer is not in view.
@@ -248,7 +262,8 @@ public final class GridWires {
             if (row != null
                     && frame.hasColumn(broker)
                     && place.readers().clients().contains(client)) {
-                return Route.through(out(row, broker, place.frame().x()).subList(1, 3));
+                return Route.through(
+                        List.of(exit(row, broker), new Point(place.frame().x(), row.laneOut())));
             }
         }
         return null;

@@ -16,6 +16,11 @@ record GridRoutes(GridWires wires, boolean hasNamedCells) implements Routes {
     }
 
     @Override
+    public @Nullable Route ofAnswers(String client, int node, TopicPartition id) {
+        return wires.answered(client, node, id);
+    }
+
+    @Override
     public @Nullable Route ofCopies(int leader, int follower, TopicPartition id) {
         return wires.copied(leader, follower, id);
     }

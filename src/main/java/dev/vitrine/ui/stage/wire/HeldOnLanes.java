@@ -72,8 +72,9 @@ public record HeldOnLanes(
         String word = isRefused ? say("refused") : exchange.answer(content.options());
         String text = "← " + word;
         double width = drawing.pillWidth(text);
-        double left = lane.right() - width - AIR;
-        if (!word.isEmpty() && left - AIR / 2 >= lane.x() && taken.hasNoText(lane)) {
+        // A refusal has arrived. Beside the first broker it would seem to come from there.
+        double left = isRefused ? lane.x() + AIR / 2 : lane.right() - width - AIR;
+        if (!word.isEmpty() && width + AIR + AIR / 2 <= lane.width() && taken.hasNoText(lane)) {
             drawing.pill(left + width / 2, lane.centreY(), text, exchange.answerInk(), true);
             if (!isRefused) {
                 Box bar = LineMarks.barAt(left - AIR / 2, lane.centreY(), lane.height());

@@ -141,14 +141,14 @@ public record RecordDots(
         return named == null ? dot(drawing, way, at) : named;
     }
 
-    /// On cards it has a lane of its own, above the wire.
+    /// Without a route of its own it travels above the wire.
     private Traveller answer(DrawingBuilder drawing, Way way, Point at) {
         String text = say("stored");
         double width = drawing.pillWidth(text);
         double height = DrawingBuilder.PILL_HEIGHT;
         double x = centre(way, at, width);
         double y =
-                content.isGrid() || content.isNarrow()
+                lane(way) != null || content.isNarrow()
                         ? at.y()
                         : at.y() - (RecordStrip.HEIGHT + height) / 2 - AIR;
         return new Traveller(
@@ -280,11 +280,10 @@ public record RecordDots(
     }
 
     private @Nullable Point at(Way way, double share) {
-        if (way.kind() == Kind.COPY) {
-            Route lane = lane(way);
-            if (lane != null) {
-                return lane.at(share);
-            }
+        Route lane = lane(way);
+        if (lane != null) {
+            return lane.at(share);
+        } else if (way.kind() == Kind.COPY) {
             Box from = box(way, way.source());
             Box to = box(way, way.node());
             return from == null || to == null
@@ -298,8 +297,13 @@ public record RecordDots(
         return route == null ? null : route.at(way.kind() == Kind.ANSWER ? 1 - share : share);
     }
 
-    private @Nullable Route lane(Way copy) {
-        return routes.ofCopies(copy.source(), copy.node(), copy.id());
+    /// The route of a copy or an answer, if it has one of its own.
+    private @Nullable Route lane(Way way) {
+        return switch (way.kind()) {
+            case COPY -> routes.ofCopies(way.source(), way.node(), way.id());
+            case ANSWER -> routes.ofAnswers(way.client(), way.node(), way.id());
+            case SEND, READ -> null;
+        };
     }
 
     /// The part of a replica's row that has cells.

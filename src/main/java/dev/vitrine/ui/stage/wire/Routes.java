@@ -32,6 +32,11 @@ public interface Routes {
     /// From a producer to a broker, or from a broker to a consumer.
     @Nullable Route ofRecords(String client, int node, boolean writes, TopicPartition id);
 
+    /// From a broker to a producer; also null where an answer travels beside its request's way.
+    default @Nullable Route ofAnswers(String client, int node, TopicPartition id) {
+        return null;
+    }
+
     /// From a leader to a follower; also null where each cell moves straight to its place.
     @Nullable Route ofCopies(int leader, int follower, TopicPartition id);
 
