@@ -246,8 +246,8 @@ public record RecordMeasures(
                 Math.max(content.isNarrow() ? PLACES.getFirst() : FEW_RECORDS, columns(content));
         double offset = measure.width(NumberFormats.grouped(last), TextStyle.MONO) + OFFSET_AIR;
         // On a narrow stage a long log scrolls, so that its records keep their names.
-        boolean scrolls = content.isNarrow() && last * PITCH_MIN > width;
-        double least = Math.max(scrolls ? NAMES_FIT + GAP : PITCH_MIN, Math.ceil(offset));
+        double least =
+                Math.max(content.isNarrow() ? NAMES_FIT + GAP : PITCH_MIN, Math.ceil(offset));
         if (most > RECORDS) {
             // Older records are left out anyway, so the others get room for their texts.
             double widest = Math.min(PITCH_MAX, Math.floor(width / CELLS_MIN));
