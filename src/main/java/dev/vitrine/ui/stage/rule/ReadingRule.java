@@ -42,10 +42,7 @@ final class ReadingRule implements SignRule {
     @Override
     public void ofReplica(ShownReplica replica, Notes notes) {
         StageContent content = notes.content();
-        List<GroupView> groups =
-                replica.groups().stream()
-                        .filter(group -> !content.isBesideThePoint(group, replica.id()))
-                        .toList();
+        List<GroupView> groups = replica.groupsOfStep();
         for (GroupView group : replica.groups()) {
             Readings readings = replica.readings(group, notes.contents());
             boolean matters = groups.contains(group);

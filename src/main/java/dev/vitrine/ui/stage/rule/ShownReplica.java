@@ -75,9 +75,13 @@ record ShownReplica(Replication replication, int node, @Nullable LogRow row, Lis
 
     /// What each group that matters in the step has done with the cells.
     List<Readings> readings(RecordContents contents) {
+        return groupsOfStep().stream().map(group -> readings(group, contents)).toList();
+    }
+
+    /// Those of [#groups] that matter in the step.
+    List<GroupView> groupsOfStep() {
         return groups().stream()
                 .filter(group -> !replication.content().isBesideThePoint(group, id()))
-                .map(group -> readings(group, contents))
                 .toList();
     }
 
