@@ -273,8 +273,10 @@ public final class GridFrame {
 
     /// The height of a row if all are shown.
     private double pitchOfAll() {
-        double between = IntStream.range(1, scene.topics().size()).mapToDouble(this::before).sum();
-        return Math.floor((roomForRows() - between) / Math.max(1, lines.size()));
+        int topicCount = scene.topics().size() + scene.topicsAhead();
+        double between = IntStream.range(1, topicCount).mapToDouble(this::before).sum();
+        return Math.floor(
+                (roomForRows() - between) / Math.max(1, lines.size() + scene.rowsAhead()));
     }
 
     private boolean fits() {

@@ -41,6 +41,12 @@ public interface GridScene {
     /// How many columns stay free for groups that are not there yet.
     int readersAhead();
 
+    /// How many rows stay free for partitions that are not there yet.
+    int rowsAhead();
+
+    /// How many topics will come with them.
+    int topicsAhead();
+
     /// The width that the longest key of the chapter takes on a cell; 0 if that is unknown.
     double keyWidth();
 

@@ -2,6 +2,7 @@ package dev.vitrine.ui.stage;
 
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Sign;
+import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.ui.draw.TextMeasure;
 import dev.vitrine.ui.grid.ZoomLevel;
 import dev.vitrine.ui.stage.client.ReplicaList;
@@ -21,6 +22,7 @@ import dev.vitrine.ui.stage.wire.RequestBarriers;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.IntSummaryStatistics;
 import java.util.List;
 
 /// Decides whether the stage has the brokers' cards or the grid, and finds the closest [ZoomLevel]
@@ -52,7 +54,7 @@ record CardFit(
 
     /// Whether the grid can show all that is wanted.
     boolean suitsGrid() {
-        int partitions = content.partitions().size();
+        int partitions = content.rowsOfChapter();
         if (!content.options().isLesson()) {
             return content.opened() == null
                     && (partitions != 1 || content.brokers().size() >= MANY_BROKERS);
@@ -70,8 +72,7 @@ record CardFit(
         return !content.options().isLesson()
                 || content.outlook().picture() == Lesson.Picture.GRID
                 || (content.brokers().size() > 1
-                        && content.brokers().stream()
-                                .anyMatch(node -> content.rowsOn(node.id()).size() > 1));
+                        && content.brokers().stream().anyMatch(node -> rowsOn(node) > 1));
     }
 
     /// The places of the brokers' cards; null if the stage is a grid.
@@ -150,7 +151,7 @@ record CardFit(
                                         ? RefusedLines.GAP
                                         : 0);
         return new StageGeometry.Load(
-                content.brokers().stream().map(node -> content.rowsOn(node.id()).size()).toList(),
+                content.brokers().stream().map(this::rowsOn).toList(),
                 content.hasInternal(),
                 RecordMeasures.around(content),
                 RecordMeasures.caption(content),
@@ -158,6 +159,21 @@ record CardFit(
                 bands == null ? sides : StageGeometry.Sides.narrow(bands),
                 grows || content.isExplored(),
                 content.controllers().size());
+    }
+
+    /// The rows that a card may have by the end of the chapter. New replicas spread evenly.
+    private int rowsOn(NodeView node) {
+        int rows = content.rowsOn(node.id()).size();
+        int ahead = content.rowsAhead();
+        if (ahead > 0) {
+            IntSummaryStatistics replicas =
+                    content.partitions().stream()
+                            .mapToInt(each -> each.replicas().size())
+                            .summaryStatistics();
+            int all = (int) replicas.getSum() + ahead * Math.max(1, replicas.getMax());
+            rows = Math.max(rows, Math.ceilDiv(all, content.brokers().size()));
+        }
+        return content.outlook().movesReplicas() ? Math.max(1, rows) : rows;
     }
 
     /// The columns that have something at some time of the chapter.

@@ -121,6 +121,22 @@ final class StageScene implements GridScene {
     }
 
     @Override
+    public int rowsAhead() {
+        return content.rowsAhead();
+    }
+
+    @Override
+    public int topicsAhead() {
+        long coming =
+                content.outlook().partitions().entrySet().stream()
+                        .filter(each ->
+                                each.getValue() > 0
+                                        && content.snapshot().topic(each.getKey()) == null)
+                        .count();
+        return (int) Math.min(coming, content.rowsAhead());
+    }
+
+    @Override
     public int readersAhead() {
         int least = content.options().showsInternals() ? 1 : 0;
         for (TopicView topic : content.topics()) {

@@ -10,11 +10,13 @@ import dev.vitrine.ui.draw.Shape;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /// Measures how calm a picture of the stage is. Each fault is a clause for the author of a lesson.
@@ -145,13 +147,19 @@ public final class StageMeasure {
     }
 
     /// A broker or a log that has another place than before, or cells that have another size,
-    /// although no broker or log has come or gone.
+    /// although no broker has come or gone. Two pictures without a common log are not compared.
     public Optional<String> jumpSince(StageMeasure before) {
-        Map<String, Box> was = before.places();
-        Map<String, Box> is = places();
-        if (!was.keySet().equals(is.keySet())) {
+        Set<String> logs = places(Role.REPLICA).keySet();
+        Set<String> logsBefore = before.places(Role.REPLICA).keySet();
+        boolean hasOtherLogs =
+                !logs.isEmpty() && !logsBefore.isEmpty() && Collections.disjoint(logs, logsBefore);
+        if (hasOtherLogs
+                || !before.places(Role.BROKER).keySet().equals(places(Role.BROKER).keySet())) {
             return Optional.empty();
         }
+        Map<String, Box> was = before.places(Role.BROKER, Role.REPLICA);
+        Map<String, Box> is = places(Role.BROKER, Role.REPLICA);
+        is.keySet().retainAll(was.keySet());
         for (Map.Entry<String, Box> now : is.entrySet()) {
             Box from = Objects.requireNonNull(was.get(now.getKey()));
             double way = Math.hypot(now.getValue().x() - from.x(), now.getValue().y() - from.y());
@@ -177,10 +185,10 @@ public final class StageMeasure {
                 .max(Double::compare);
     }
 
-    private Map<String, Box> places() {
+    private Map<String, Box> places(Role... roles) {
         Map<String, Box> places = new LinkedHashMap<>();
         drawing.elements().stream()
-                .filter(each -> each.role() == Role.BROKER || each.role() == Role.REPLICA)
+                .filter(each -> List.of(roles).contains(each.role()))
                 .forEach(each -> places.put(each.id(), each.bounds()));
         return places;
     }

@@ -17,6 +17,7 @@ import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.stage.StageLayout;
+import dev.vitrine.ui.stage.content.ExpectedClients;
 import dev.vitrine.ui.stage.content.NamedElements;
 import dev.vitrine.ui.stage.content.Outlook;
 import dev.vitrine.ui.stage.content.StageOptions;
@@ -324,8 +325,11 @@ class GridSignsTest {
                         references,
                         Set.of(),
                         Map.of(),
+                        Map.of(),
                         List.of(),
                         List.of(),
+                        ExpectedClients.NONE,
+                        false,
                         false,
                         false,
                         false,

@@ -98,4 +98,20 @@ class StageMeasureTest {
                 .hasValue("broker-1 has moved by 20 pixels without a cause");
         assertThat(brokersAt(20, 60).jumpSince(brokersAt(40))).isEmpty();
     }
+
+    private static StageMeasure logsFrom(double top, String... names) {
+        List<DrawnElement> rows = new ArrayList<>();
+        for (String name : names) {
+            Box box = new Box(0, top + 20 * rows.size(), 50, 20);
+            rows.add(new DrawnElement(name, DrawnElement.Role.REPLICA, "", "", "", box));
+        }
+        return new StageMeasure(new Drawing(200, 100, List.of(), rows));
+    }
+
+    @Test
+    void aLogMayNotMoveWhenAnotherComes() {
+        assertThat(logsFrom(30, "orders", "payments").jumpSince(logsFrom(40, "orders")))
+                .hasValue("orders has moved by 10 pixels without a cause");
+        assertThat(logsFrom(40, "orders", "payments").jumpSince(logsFrom(40, "orders"))).isEmpty();
+    }
 }

@@ -232,7 +232,9 @@ public final class BrokerCards {
         if (card.height() <= geometry.header().height()) {
             noteInHeader(node, card, ground);
         } else if (drawn == 0) {
-            note(card, rows.rowCentre(card, 0), emptyText(node), mutedOn(ground), ground);
+            if (!isSaidByRule(node)) {
+                note(card, rows.rowCentre(card, 0), emptyText(node), mutedOn(ground), ground);
+            }
             drawn++;
         }
         double y =
@@ -247,12 +249,16 @@ public final class BrokerCards {
     private void noteInHeader(NodeView node, Box card, Ink ground) {
         SignMeaning meaning =
                 SignMeaning.of(Sign.NOTE, mutedOn(ground), new Subject.OfNode(node.id()));
-        // Otherwise `TopicRule` says it.
-        if (!content.options().refersTo(Sign.NO_REPLICA, meaning.about().getFirst())) {
+        if (!isSaidByRule(node)) {
             placer.add(
                     Note.of("empty-" + node.id(), Note.Look.QUIET, meaning, emptyText(node)),
                     List.of(Place.leftIn(geometry.nameLine(card), Tint.of(ground))));
         }
+    }
+
+    /// Whether `TopicRule` says that a broker has no replica.
+    private boolean isSaidByRule(NodeView node) {
+        return content.options().refersTo(Sign.NO_REPLICA, new Subject.OfNode(node.id()));
     }
 
     private String emptyText(NodeView node) {

@@ -61,10 +61,6 @@ public record ClientCard(
     private static final double LOW_AIR = 4;
     private static final double NAME = 20;
 
-    /// In a lesson the parts come and go with the steps. The card has its place for this much of
-    /// them.
-    private static final double USUAL_PARTS = 56;
-
     private static final double ASIDE_GAP = 8;
 
     /// The width for the parts of a card.
@@ -92,13 +88,6 @@ public record ClientCard(
     @Override
     public double height() {
         return heightMin(detail) + CardPart.heightOf(parts) + CardPart.heightOf(extras);
-    }
-
-    @Override
-    public double basicHeight() {
-        return options.isLesson()
-                ? heightMin(detail) + (detail == ClientDetail.FULL ? USUAL_PARTS : 0)
-                : height() - CardPart.heightOf(extras);
     }
 
     private String name() {

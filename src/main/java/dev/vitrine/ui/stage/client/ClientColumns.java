@@ -47,7 +47,11 @@ import java.util.stream.Stream;
 public final class ClientColumns {
     private static final double GAP_MIN = 14;
     private static final double GAP_FOR_NOTES = 24;
-    private static final double GAP_MAX = 48;
+
+    /// The height of a card with a few lines, and the most that its place has.
+    private static final double USUAL_CARD = 94;
+
+    private static final double PLACE_MAX = 200;
 
     /// On a narrow stage cards stand side by side while each has this width, and a single one has
     /// at most the other.
@@ -105,7 +109,7 @@ public final class ClientColumns {
             drawBand(consumers, false);
         } else {
             Box right = column(consumers);
-            draw(right, consumers(right), "hidden-consumers");
+            draw(right, consumers(right), false);
         }
         return places;
     }
@@ -229,7 +233,7 @@ public final class ClientColumns {
         if (content.isNarrow()) {
             drawBand(whole, true);
         } else {
-            draw(left, producers(left), "hidden-producers");
+            draw(left, producers(left), true);
         }
         return places;
     }
@@ -389,10 +393,10 @@ public final class ClientColumns {
                 + GAP_MIN * Math.max(0, items.size() - 1);
     }
 
-    /// @param moreId of the button for the items that do not fit
-    private void draw(Box column, List<ColumnItem> items, String moreId) {
+    private void draw(Box column, List<ColumnItem> items, boolean produces) {
         List<ColumnItem> shown = fitting(items, column.height());
-        double[] tops = tops(column, shown);
+        double[] tops =
+                tops(column, shown, content.outlook().clientsAtOnce(produces, content::willShow));
         for (int i = 0; i < tops.length; i++) {
             ColumnItem item = shown.get(i);
             Box box = new Box(column.x(), tops[i], column.width(), item.height());
@@ -407,7 +411,7 @@ public final class ClientColumns {
             more(
                     drawing,
                     content,
-                    moreId,
+                    produces ? "hidden-producers" : "hidden-consumers",
                     items.size() - shown.size(),
                     hidden,
                     column.x(),
@@ -513,15 +517,13 @@ public final class ClientColumns {
                                         && partition.topic().equals(topic));
     }
 
-    /// Spreads the items over the column by their basic heights. An item that has grown pushes the
-    /// ones below down, and up again where the column ends.
-    private static double[] tops(Box column, List<ColumnItem> items) {
-        double basic = items.stream().mapToDouble(ColumnItem::basicHeight).sum();
-        double gap =
-                StageGeometry.clamp(
-                        (column.height() - basic) / (items.size() + 1), GAP_MIN, GAP_MAX);
-        double next =
-                column.y() + Math.max(0, (column.height() - basic - gap * (items.size() - 1)) / 2);
+    /// The column has a place for each client of the fullest step, so that none moves when another
+    /// comes. An item that is higher than its places pushes the ones below down, and up again where
+    /// the column ends.
+    private static double[] tops(Box column, List<ColumnItem> items, int expected) {
+        int count = Math.max(expected, items.stream().mapToInt(ColumnItem::places).sum());
+        double pitch = Math.min(PLACE_MAX, column.height() / count);
+        double next = column.centreY() - count * pitch / 2 + Math.max(0, pitch - USUAL_CARD) / 2;
         // Notes stand in the gaps, so a card that has grown leaves what there is room for.
         double least =
                 StageGeometry.clamp(
@@ -532,8 +534,8 @@ public final class ClientColumns {
         double[] tops = new double[items.size()];
         double free = column.y();
         for (int i = 0; i < tops.length; i++) {
-            tops[i] = Math.round(Math.max(next, free));
-            next += items.get(i).basicHeight() + gap;
+            tops[i] = Math.round(Math.max(next - items.get(i).above(), free));
+            next += items.get(i).places() * pitch;
             free = tops[i] + items.get(i).height() + least;
         }
         double end = column.bottom();

@@ -78,11 +78,6 @@ public record ClientOutline(
     }
 
     @Override
-    public double basicHeight() {
-        return HEIGHT;
-    }
-
-    @Override
     public void draw(DrawingBuilder drawing, Box box, Highlight highlight, ClientPlaces places) {
         Tint ground = start != null ? Tint.mix(Ink.ACCENT, 0.08, Ink.STAGE) : Tint.of(Ink.STAGE);
         Tint edge = Tint.of(start != null ? Ink.ACCENT : Ink.FAINT);

@@ -27,9 +27,15 @@ public sealed interface ColumnItem
                 ColumnItem.Empty {
     double height();
 
-    /// The height without what comes and goes. It decides where the item is, so that nothing moves
-    /// for a new record or a control.
-    double basicHeight();
+    /// How many places of its column it takes.
+    default int places() {
+        return 1;
+    }
+
+    /// How far it begins above its first place.
+    default double above() {
+        return 0;
+    }
 
     /// @param places learns where its cards are
     void draw(DrawingBuilder drawing, Box box, Highlight highlight, ClientPlaces places);
@@ -52,11 +58,6 @@ public sealed interface ColumnItem
 
         @Override
         public double height() {
-            return HEIGHT;
-        }
-
-        @Override
-        public double basicHeight() {
             return HEIGHT;
         }
 

@@ -106,11 +106,6 @@ record DatabaseBox(StageClient client, List<CardPart> parts) implements ColumnIt
 
     /// It has room for all its rows from the beginning, so that nothing moves for a new one.
     @Override
-    public double basicHeight() {
-        return (ROWS_MAX + 2) * Row.HEIGHT + 2 * PADDING;
-    }
-
-    @Override
     public void draw(DrawingBuilder drawing, Box box, Highlight highlight, ClientPlaces places) {
         Tint edge = Tint.of(Ink.MUTED);
         Box above = above(places);

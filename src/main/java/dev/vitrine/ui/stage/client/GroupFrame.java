@@ -17,9 +17,7 @@ import dev.vitrine.ui.theme.Tint;
 
 import java.util.List;
 import java.util.function.BiConsumer;
-import java.util.function.ToDoubleFunction;
 import java.util.stream.Gatherers;
-import java.util.stream.Stream;
 
 /// The frame around the consumers of a group.
 ///
@@ -57,35 +55,30 @@ record GroupFrame(
 
     @Override
     public double height() {
-        return height(ClientCard::height);
+        return frameHeight() + height(former, FORMER_GAP);
     }
 
     @Override
-    public double
-            basicHeight() { // In a lesson the lines of the head come and go with the steps, and
-        // members leave.
-        return head.options().isLesson()
-                ? HEAD
-                        + Stream.concat(cards.stream(), former.stream())
-                                .mapToDouble(ClientCard::basicHeight)
-                                .sum()
-                : height(ClientCard::basicHeight);
+    public int places() {
+        return Math.max(1, Math.ceilDiv(cards.size(), perLine) + former.size());
     }
 
-    private double height(ToDoubleFunction<ClientCard> ofCard) {
-        return frameHeight(ofCard) + height(former, ofCard, FORMER_GAP);
+    @Override
+    public double above() {
+        return HEAD;
     }
 
-    private double frameHeight(ToDoubleFunction<ClientCard> ofCard) {
-        double all = height(cards, ofCard, gap()) - gap();
+    private double frameHeight() {
+        double all = height(cards, gap()) - gap();
         return headHeight() + (cards.isEmpty() ? 0 : all + PADDING);
     }
 
     /// With a gap after each line.
-    private double height(List<ClientCard> some, ToDoubleFunction<ClientCard> ofCard, double gap) {
+    private double height(List<ClientCard> some, double gap) {
         return some.stream()
                 .gather(Gatherers.windowFixed(perLine))
-                .mapToDouble(line -> line.stream().mapToDouble(ofCard).max().orElse(0) + gap)
+                .mapToDouble(
+                        line -> line.stream().mapToDouble(ClientCard::height).max().orElse(0) + gap)
                 .sum();
     }
 
@@ -106,7 +99,7 @@ record GroupFrame(
 
     @Override
     public void draw(DrawingBuilder drawing, Box whole, Highlight highlight, ClientPlaces places) {
-        Box box = new Box(whole.x(), whole.y(), whole.width(), frameHeight(ClientCard::height));
+        Box box = new Box(whole.x(), whole.y(), whole.width(), frameHeight());
         String name = head.name();
 
         Subject subject = new Subject.OfGroup(name);
@@ -144,7 +137,7 @@ record GroupFrame(
             BiConsumer<ClientCard, Box> draw) {
         double width = cardWidth(frame.width(), perLine);
         for (int i = 0; i < some.size(); i++) {
-            double y = top + height(some.subList(0, i - i % perLine), ClientCard::height, gap);
+            double y = top + height(some.subList(0, i - i % perLine), gap);
             draw.accept(
                     some.get(i),
                     new Box(

@@ -81,11 +81,6 @@ record LagChart(GroupView group, String name) implements ColumnItem {
     }
 
     @Override
-    public double basicHeight() {
-        return HEIGHT;
-    }
-
-    @Override
     public void draw(DrawingBuilder drawing, Box box, Highlight highlight, ClientPlaces places) {
         Ink ink = ClientColours.ink(group);
         Tint ground = Tint.of(Ink.CARD);

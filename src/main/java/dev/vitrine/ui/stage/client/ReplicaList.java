@@ -87,11 +87,6 @@ public record ReplicaList(TopicPartition id, Ink ink, List<CardPart> parts) impl
     }
 
     @Override
-    public double basicHeight() {
-        return height();
-    }
-
-    @Override
     public void draw(DrawingBuilder drawing, Box box, Highlight highlight, ClientPlaces places) {
         Tint ground = Tint.mix(ink, 0.05, Ink.CARD);
         drawing.add(new Shape.Plate(box, AIR, ground, Tint.of(ink), 1, Shape.Dash.SOLID));

@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Counts from the actions of a lesson how long its logs will get. It only decides the width of the
-/// cells.
+/// Counts from the actions of a lesson which logs will come, and how long they will get. It only
+/// decides how much room the stage keeps free.
 final class ExpectedRecords {
     /// A longer log scrolls anyway.
     private static final int COUNTED_MAX = 1_000;
@@ -26,12 +26,36 @@ final class ExpectedRecords {
     private final Map<String, Integer> partitions = new HashMap<>();
     private final Map<TopicPartition, Long> records = new HashMap<>();
 
-    void add(Action action) {
+    private final Map<String, Integer> changed = new HashMap<>();
+
+    /// @param isOfChapter whether the chapter on the stage has it, and not an earlier one
+    void add(Action action, boolean isOfChapter) {
+        Map<String, Integer> before = Map.copyOf(partitions);
+        add(action);
+        // Without a majority, a request waits until a later chapter.
+        if (isOfChapter || action instanceof Action.Unawaited) {
+            partitions.forEach((topic, count) -> {
+                if (!count.equals(before.get(topic))) {
+                    changed.put(topic, count);
+                }
+            });
+        }
+    }
+
+    /// The number of partitions of each topic that the chapter makes, enlarges or deletes.
+    Map<String, Integer> changedTopics() {
+        return Map.copyOf(changed);
+    }
+
+    private void add(Action action) {
         switch (action) {
+            case Action.Unawaited(var request) -> add(request);
             case Action.CreateTopic(var topic) -> partitions.put(topic.name(), topic.partitions());
             case Action.CreatePartitions more -> partitions.put(more.topic(), more.partitions());
-            case Action.DeleteTopic(String topic) ->
-                    records.keySet().removeIf(id -> id.topic().equals(topic));
+            case Action.DeleteTopic(String topic) -> {
+                partitions.put(topic, 0);
+                records.keySet().removeIf(id -> id.topic().equals(topic));
+            }
             case Action.StartProducer(var plan) -> producers.put(plan.name(), plan);
             case Action.Send send ->
                     send(send.producer(), send.records(), send.partition(), send.key());
@@ -56,9 +80,9 @@ final class ExpectedRecords {
         }
     }
 
-    /// Without a key and a partition, a record may go to any.
+    /// Without a key and a partition, a record may go to any. Kafka may create its topic.
     private void count(String topic, int partition, String key) {
-        int all = Math.max(1, partitions.getOrDefault(topic, 1));
+        int all = partitions.merge(topic, 1, Math::max);
         IntStream chosen =
                 partition >= 0
                         ? IntStream.of(partition)

@@ -6,6 +6,7 @@ import dev.vitrine.lesson.Lesson;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
+import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.TopicView;
 import dev.vitrine.projection.snapshot.Subject;
@@ -26,13 +27,20 @@ import java.util.stream.Stream;
 /// The topics and clients that a step does not need. They leave the stage, and the rest gets their
 /// room.
 ///
-/// A topic stays from the first to the last step of a chapter that needs it, so that the layout
-/// seldom changes. In a small grid it stays for the whole chapter. Clients leave with their topics.
-/// A closed client also leaves when the rest of the chapter does not need it.
-public record LeftOut(List<String> topics, Set<String> clients) {
-    static final LeftOut NOTHING = new LeftOut(List.of(), Set.of());
+/// The topics of a chapter stay for all its steps, so that its layout does not change. If they are
+/// too many, each stays from the first to the last step that needs it. Clients are there only in
+/// those steps, so that their wires cross no others. A closed client also leaves when the rest of
+/// the chapter does not need it.
+///
+/// @param keepsChapter whether the stage has room for all topics of the chapter, also for those
+///   that do not exist yet
+public record LeftOut(List<String> topics, Set<String> clients, boolean keepsChapter) {
+    static final LeftOut NOTHING = new LeftOut(List.of(), Set.of(), true);
 
+    /// So many rows can show their records: in the grid, and on the card of a single broker.
     private static final int KEPT_ROWS_MAX = 6;
+
+    private static final int KEPT_CARD_ROWS_MAX = 2;
 
     /// All other topics, and the clients that use only those.
     static LeftOut besides(String topic, Snapshot snapshot) {
@@ -44,7 +52,7 @@ public record LeftOut(List<String> topics, Set<String> clients) {
             }
         }
         return new LeftOut(
-                usersTopics(snapshot).filter(each -> !each.equals(topic)).toList(), clients);
+                usersTopics(snapshot).filter(each -> !each.equals(topic)).toList(), clients, false);
     }
 
     static LeftOut of(StepNeeds needs, StageOptions options, Snapshot snapshot) {
@@ -69,8 +77,17 @@ public record LeftOut(List<String> topics, Set<String> clients) {
                 clients.add(client.name());
             }
         }
+        Set<String> ofChapter = topicsOf(needs.ofChapter(), snapshot);
+        boolean keepsChapter =
+                fitIntoGrid(ofChapter, needs.outlook(), snapshot)
+                        || fitOntoCard(ofChapter, needs.outlook(), snapshot);
+        if (keepsChapter) {
+            shown.addAll(ofChapter);
+        }
         return new LeftOut(
-                usersTopics(snapshot).filter(topic -> !shown.contains(topic)).toList(), clients);
+                usersTopics(snapshot).filter(topic -> !shown.contains(topic)).toList(),
+                clients,
+                keepsChapter);
     }
 
     /// Whether the chapter is about other groups of a consumer's topics.
@@ -127,16 +144,25 @@ public record LeftOut(List<String> topics, Set<String> clients) {
 
     /// Whether the topics make a grid in which all rows can show records.
     private static boolean fitIntoGrid(Set<String> topics, Outlook outlook, Snapshot snapshot) {
-        List<PartitionView> rows =
-                snapshot.partitions().stream()
-                        .filter(each -> topics.contains(each.id().topic()))
-                        .toList();
+        List<PartitionView> rows = rowsOf(topics, snapshot);
         boolean isGrid =
                 outlook.picture() == Lesson.Picture.GRID
                         || rows.stream()
                                 .anyMatch(each ->
                                         each.id().partition() > 0 && each.replicas().size() > 1);
-        return isGrid && rows.size() <= KEPT_ROWS_MAX;
+        return isGrid && rows.size() + outlook.rowsAhead(snapshot, _ -> true) <= KEPT_ROWS_MAX;
+    }
+
+    private static boolean fitOntoCard(Set<String> topics, Outlook outlook, Snapshot snapshot) {
+        return snapshot.nodes().stream().filter(NodeView::broker).count() == 1
+                && rowsOf(topics, snapshot).size() + outlook.rowsAhead(snapshot, _ -> true)
+                        <= KEPT_CARD_ROWS_MAX;
+    }
+
+    private static List<PartitionView> rowsOf(Set<String> topics, Snapshot snapshot) {
+        return snapshot.partitions().stream()
+                .filter(each -> topics.contains(each.id().topic()))
+                .toList();
     }
 
     /// Whether its group still counts it as a member, or would have no frame without it.

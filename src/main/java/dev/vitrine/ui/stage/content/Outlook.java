@@ -6,6 +6,8 @@ import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Spot;
 import dev.vitrine.lesson.Term;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.projection.snapshot.Snapshot.TopicView;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.workload.ConsumerPlan;
 import dev.vitrine.workload.ProducerPlan;
@@ -17,6 +19,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// What a chapter will show until its end. The stage makes room for it from the first step on, so
 /// that nothing moves later. It comes from the lesson file, and not from the cluster.
@@ -24,17 +28,22 @@ import java.util.Set;
 /// @param references those of all its steps
 /// @param terms those that the lesson has introduced by its end
 /// @param records how many the fullest partition of each topic may have by its end
+/// @param partitions how many each topic that it makes, enlarges or deletes has by its end
 /// @param producers those that run at some time of the chapter, like `consumers`
 /// @param needsBrokers whether it matters which broker has a log
+/// @param movesReplicas whether a broker may get a replica that it has not had
 /// @param hasRights whether the lesson has users or ACLs
 public record Outlook(
         Lesson.Picture picture,
         List<Reference> references,
         Set<Term> terms,
         Map<String, Long> records,
+        Map<String, Integer> partitions,
         List<ProducerPlan> producers,
         List<ConsumerPlan> consumers,
+        ExpectedClients clients,
         boolean needsBrokers,
+        boolean movesReplicas,
         boolean hasRights,
         boolean speaksOfAcks,
         long stepsWithControllers) {
@@ -43,7 +52,18 @@ public record Outlook(
 
     public static Outlook of(Lesson.Picture picture) {
         return new Outlook(
-                picture, List.of(), Set.of(), Map.of(), List.of(), List.of(), true, false, false,
+                picture,
+                List.of(),
+                Set.of(),
+                Map.of(),
+                Map.of(),
+                List.of(),
+                List.of(),
+                ExpectedClients.NONE,
+                true,
+                false,
+                false,
+                false,
                 0);
     }
 
@@ -68,7 +88,7 @@ public record Outlook(
         for (int i = 0; i < actions.size(); i++) {
             boolean isEarlier = i < before;
             if (i < ofSteps) {
-                expected.add(actions.get(i));
+                expected.add(actions.get(i), !isEarlier);
             }
             switch (actions.get(i)) {
                 case Action.StartProducer(var plan) -> {
@@ -96,9 +116,13 @@ public record Outlook(
                 references,
                 new LinkedHashSet<>(soFar.introduces()),
                 expected.fullest(),
+                expected.changedTopics(),
                 List.copyOf(producers.values()),
                 List.copyOf(consumers.values()),
+                ExpectedClients.of(actions.subList(0, before), chapter),
                 BrokerNeeds.exist(chapter.steps(), references, actions),
+                actions.subList(before, ofSteps).stream()
+                        .anyMatch(Action.Reassign.class::isInstance),
                 actions.stream()
                         .anyMatch(each ->
                                 each instanceof Action.SetAcl || each instanceof Action.SetUser),
@@ -111,6 +135,33 @@ public record Outlook(
                                                 each.sign() == Sign.MAJORITY
                                                         || each.sign() == Sign.ACTIVE_CONTROLLER))
                         .count());
+    }
+
+    /// How many more partitions some topics will have by the end of the chapter.
+    int rowsAhead(Snapshot now, Predicate<String> topics) {
+        int more = 0;
+        for (Map.Entry<String, Integer> each : partitions.entrySet()) {
+            TopicView topic = now.topic(each.getKey());
+            if (topics.test(each.getKey())) {
+                more += each.getValue() - (topic == null ? 0 : topic.partitions().size());
+            }
+        }
+        return Math.max(0, more);
+    }
+
+    /// How many producers or consumers of some topics the fullest step has. A consumer counts only
+    /// if a text refers to it.
+    public int clientsAtOnce(boolean produce, Predicate<String> topics) {
+        Stream<String> names =
+                produce
+                        ? producers.stream()
+                                .filter(plan -> topics.test(plan.topic()))
+                                .map(ProducerPlan::name)
+                        : consumers.stream()
+                                .filter(plan ->
+                                        names(plan) && plan.topics().stream().anyMatch(topics))
+                                .map(ConsumerPlan::name);
+        return clients.most(names.toList());
     }
 
     private static boolean names(List<Reference> references, Subject thing) {

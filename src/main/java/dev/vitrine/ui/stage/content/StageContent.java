@@ -370,7 +370,7 @@ public final class StageContent {
                         && brokers.size() > 1
                         && up.size() == brokers.size();
         picture = Lesson.Picture.GRID;
-        coloursTopics = partitions().size() > COLOURED_PARTITIONS_MAX;
+        coloursTopics = rowsOfChapter() > COLOURED_PARTITIONS_MAX;
         left.sort(
                 Comparator.comparingInt(client ->
                         client.writes().stream()
@@ -406,6 +406,12 @@ public final class StageContent {
 
     public boolean isShown(String topic) {
         return topics.stream().anyMatch(each -> each.name().equals(topic));
+    }
+
+    /// Whether a topic is shown, or has a place for when the chapter makes it.
+    public boolean willShow(String topic) {
+        return isShown(topic)
+                || (leftOut.keepsChapter() && outlook.partitions().containsKey(topic));
     }
 
     public LeftOut leftOut() {
@@ -516,9 +522,19 @@ public final class StageContent {
         return topics.stream().flatMap(topic -> topic.partitions().stream()).toList();
     }
 
+    /// The number of partitions, with those that the chapter will add.
+    public int rowsOfChapter() {
+        return partitions().size() + rowsAhead();
+    }
+
+    /// How many rows stay free below the others, for partitions that the chapter will add.
+    public int rowsAhead() {
+        return outlook.rowsAhead(snapshot, this::willShow);
+    }
+
     /// Whether the headers of the cards have the role of the only partition. In lessons only.
     public boolean isNamedInHeader() {
-        return options.isLesson() && brokers.size() > 1 && partitions().size() == 1;
+        return options.isLesson() && brokers.size() > 1 && rowsOfChapter() == 1;
     }
 
     /// The partitions on a broker in the order of its rows.

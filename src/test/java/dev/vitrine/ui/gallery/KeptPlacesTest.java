@@ -1,0 +1,104 @@
+package dev.vitrine.ui.gallery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.ui.Fx;
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.DrawingInput;
+import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.ui.draw.FontMeasure;
+import dev.vitrine.ui.stage.StageLayout;
+import dev.vitrine.ui.stage.content.StageOptions;
+import dev.vitrine.ui.stage.content.StepNeeds;
+import dev.vitrine.ui.theme.Theme;
+
+import org.junit.jupiter.api.Test;
+
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/// A chapter keeps places free for the logs and clients that it will add.
+final class KeptPlacesTest {
+    private static final Path SCENARIOS = Path.of("scenarios");
+
+    private final ClusterScript script = new ClusterScript();
+
+    /// The boxes of brokers, logs and clients in a step of a shipped lesson.
+    private Map<String, Box> places(String id, int chapter, int step) {
+        Lesson lesson =
+                new LessonLibrary(SCENARIOS, LessonLibrary.ENGLISH)
+                        .open(SCENARIOS.resolve(id + ".json"));
+        StageLayout stage = new StageLayout();
+        stage.setOptions(
+                new StageOptions(true, EnumSet.allOf(Term.class), List.of(), List.of(), null));
+        stage.setNeeds(StepNeeds.of(lesson, chapter, step));
+        DrawingInput input =
+                new DrawingInput(
+                        script.snapshot(),
+                        script.nowMs(),
+                        1_150,
+                        440,
+                        0,
+                        null,
+                        Theme.LIGHT.palette());
+        return Fx.on(() -> stage.draw(input, new FontMeasure())).elements().stream()
+                .filter(each ->
+                        EnumSet.of(
+                                        DrawnElement.Role.BROKER,
+                                        DrawnElement.Role.REPLICA,
+                                        DrawnElement.Role.CLIENT)
+                                .contains(each.role()))
+                .collect(Collectors.toMap(DrawnElement::id, DrawnElement::bounds));
+    }
+
+    @Test
+    void aTopicComesBelowTheOtherOnTheCard() {
+        script.nodes(1);
+        script.topic("orders", List.of(List.of(1)));
+        Map<String, Box> before = places("bad-record", 1, 0);
+
+        script.topic("unreadable", List.of(List.of(1)));
+
+        assertThat(places("bad-record", 1, 1))
+                .containsAllEntriesOf(before)
+                .containsKey("replica-unreadable-0@1");
+    }
+
+    @Test
+    void aTopicAndItsProducerComeBelowTheOthersInTheGrid() {
+        script.nodes(4);
+        script.topic("orders", List.of(List.of(1, 3, 4)));
+        script.producer("shop", "orders", Map.of());
+        Map<String, Box> before = places("racks", 0, 0);
+
+        script.topic("payments", List.of(List.of(1, 2, 3)));
+        script.producer("till", "payments", Map.of());
+
+        assertThat(before).containsKeys("client-shop", "replica-orders-0@1");
+        assertThat(places("racks", 0, 1)).containsAllEntriesOf(before).containsKey("client-till");
+    }
+
+    @Test
+    void aTopicStaysInAStepThatDoesNotNeedIt() {
+        script.nodes(1);
+        script.topic("temperatures", List.of(List.of(1)));
+        script.topic("payments", List.of(List.of(1)));
+        script.producer("freezer", "temperatures", Map.of());
+        script.producer("till", "payments", Map.of());
+
+        Map<String, Box> before = places("acks-zero", 0, 0);
+
+        assertThat(before)
+                .containsKeys("client-freezer", "replica-payments-0@1")
+                .doesNotContainKey("client-till");
+        assertThat(places("acks-zero", 0, 1))
+                .containsAllEntriesOf(before)
+                .containsKey("client-till");
+    }
+}
