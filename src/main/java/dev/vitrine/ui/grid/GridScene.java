@@ -53,6 +53,9 @@ public interface GridScene {
     /// The same for the values of the chapter.
     double valueWidth();
 
+    /// The keys that the chapter's producers send to a topic.
+    List<String> keys(String topic);
+
     /// How many records the fullest partition will have; 0 if that is unknown.
     long expectedRecords();
 

@@ -278,7 +278,7 @@ final class ReplicaCells {
                 new Box(cells.x(), Math.floor(cells.centreY() - height / 2), cells.width(), height);
         LogTrack track = new LogTrack(drawing, palette, box, window, Grid.ground(node), signs);
         LogDrawing drawn = new LogDrawing(scene.row(node, partition, log, window), track);
-        drawn.draw(scene.wantedRecords(), scene.valueWidth());
+        drawn.draw(scene.wantedRecords(), scene.valueWidth(), scene.keys(partition.id().topic()));
         new LogElements(drawn).addCells(scene.isExplored());
         return drawn;
     }

@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -34,12 +35,20 @@ record CellNames(
             Pattern.compile(
                     ".{1,80}[-_.](?:0*(?=\\d{2,12}$))?(\\d{2,12}|(?=[a-zA-Z]*\\d)\\p{Alnum}{3,12})");
 
+    private static final String SEPARATORS = "-_./";
+
     /// A cell with room for this goes on after the first word that differs.
     private static final String WIDE = "0".repeat(12);
 
     /// @param width of a cell
     /// @param isTall whether a cell has room for two lines
-    static CellNames of(List<Cell> cells, double width, boolean isTall, TextMeasure measure) {
+    /// @param otherKeys those that other rows of the topic may have
+    static CellNames of(
+            List<Cell> cells,
+            double width,
+            boolean isTall,
+            List<String> otherKeys,
+            TextMeasure measure) {
         List<RecordRow> records = new ArrayList<>();
         for (Cell cell : cells) {
             RecordRow record = cell.record();
@@ -51,7 +60,8 @@ record CellNames(
             }
         }
         DistinctTexts small = shortener(width - AIR, TextStyle.SMALL, measure);
-        Map<RecordRow, String> own = alike(cells, width, small, measure);
+        Map<RecordRow, String> own = withoutSharedStart(cells, otherKeys, small);
+        own.putAll(alike(cells, width, small, measure));
         own.putAll(numbered(cells, small));
         Map<RecordRow, String> lines = new LinkedHashMap<>(own);
         lines.putAll(names(records, Name::ofLine, small));
@@ -63,6 +73,38 @@ record CellNames(
         keys.putAll(names(keyed, Name::ofKey, small));
         DistinctTexts body = shortener(width - CellLabel.AIR - 1, TextStyle.BODY, measure);
         return new CellNames(lines, keys, names(keyed, Name::ofValue, body));
+    }
+
+    /// The records of a lesson whose names begin with the same word, such as `tenant-acme` and
+    /// `tenant-globex`, if one of them is too long.
+    private static Map<RecordRow, String> withoutSharedStart(
+            List<Cell> cells, List<String> otherKeys, DistinctTexts shortener) {
+        Map<RecordRow, String> names = new LinkedHashMap<>();
+        for (Cell cell : cells) {
+            RecordRow record = cell.record();
+            if (record != null && record.id() != null && !cell.isDuplicate()) {
+                names.put(record, cell.text());
+            }
+        }
+        TreeSet<String> all = new TreeSet<>(otherKeys);
+        all.addAll(names.values());
+        // What the first and the last share, all share.
+        int start = all.size() < 2 ? 0 : sharedWords(all.first(), all.last());
+        if (start == 0 || all.stream().allMatch(shortener::fits)) {
+            names.clear();
+        }
+        names.replaceAll((_, name) -> "…" + name.substring(start));
+        return names;
+    }
+
+    /// The length of the words with which two texts begin and do not end, with their separators.
+    private static int sharedWords(String one, String other) {
+        int length = 0;
+        int most = Math.min(one.length(), other.length()) - 1;
+        for (int i = 0; i < most && one.charAt(i) == other.charAt(i); i++) {
+            length = SEPARATORS.indexOf(one.charAt(i)) < 0 ? length : i + 1;
+        }
+        return length;
     }
 
     /// The records of a lesson whose names would be cut to the same beginning, such as `cust-1041`

@@ -35,14 +35,15 @@ public record LogDrawing(LogRow row, LogTrack track) {
 
     /// @param wanted records that the user asked to see
     public void draw(RecordHighlight wanted) {
-        draw(wanted, 0);
+        draw(wanted, 0, List.of());
     }
 
     /// @param valueWidth of the widest value in other rows, so that all rows show values or none
-    public void draw(RecordHighlight wanted, double valueWidth) {
+    /// @param otherKeys those that other rows of the topic may have, so that all are cut alike
+    public void draw(RecordHighlight wanted, double valueWidth, List<String> otherKeys) {
         boolean isNamed = track.window().detail() == Detail.NAMED;
         if (isNamed) {
-            eachCell(NamedCells.of(row, track, valueWidth)::draw);
+            eachCell(NamedCells.of(row, track, valueWidth, otherKeys)::draw);
         } else {
             row.runs(track.window()).forEach(this::draw);
         }

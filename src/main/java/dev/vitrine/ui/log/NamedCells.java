@@ -42,13 +42,13 @@ record NamedCells(
     private static final double TWO_LINES = 34;
 
     /// A row shows its values only if they all fit.
-    static NamedCells of(LogRow row, LogTrack track, double valueWidth) {
+    static NamedCells of(LogRow row, LogTrack track, double valueWidth, List<String> otherKeys) {
         double width = track.window().cellWidth();
         double room = width - CellLabel.AIR;
         boolean isTall = track.box().height() >= TWO_LINES;
         List<Cell> cells = row.cells(track.window());
         DrawingBuilder drawing = track.drawing();
-        CellNames names = CellNames.of(cells, width, isTall, drawing::width);
+        CellNames names = CellNames.of(cells, width, isTall, otherKeys, drawing::width);
         boolean fit =
                 isTall
                         && valueWidth <= room
@@ -188,7 +188,8 @@ record NamedCells(
         add(new Shape.Plate(box, radius(box), fill, edge, EDGE, dash));
         Ink ink = lost ? Ink.DANGER_TEXT : hasHue ? Ink.hueText(cell.hue()) : Ink.MUTED;
         if (hasText(cell, box)) {
-            text(cell, box, ink, fill);
+            // In the hue of an epoch, letters and line would be hard to tell apart.
+            text(cell, box, hasHue ? Ink.TEXT : ink, fill);
             double y = box.centreY();
             add(new Shape.Line(box.x() + EDGE, y, box.right() - EDGE, y, 1, Tint.of(ink)));
         } else {

@@ -165,6 +165,14 @@ final class StageScene implements GridScene {
     }
 
     @Override
+    public List<String> keys(String topic) {
+        return content.outlook().producers().stream()
+                .filter(plan -> plan.topic().equals(topic))
+                .flatMap(plan -> plan.keys().stream())
+                .toList();
+    }
+
+    @Override
     public double valueWidth() {
         return content.outlook().producers().stream()
                 .filter(plan -> content.isShown(plan.topic()))

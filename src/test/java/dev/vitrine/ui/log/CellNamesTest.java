@@ -40,8 +40,32 @@ final class CellNamesTest {
                         cells,
                         (letters + 0.5) * LETTER,
                         false,
+                        List.of(),
                         (text, _) -> text.length() * LETTER);
         return cells.stream().map(names::line).toList();
+    }
+
+    /// The name on a lesson's record that is alone in its row.
+    private static String name(int letters, String key, String... otherKeys) {
+        RecordRow row =
+                new RecordRow(0, 0, 0, key, "shop#1 x", "", "", -1, null, new RecordId("shop", 1));
+        Cell cell =
+                new Cell(0, 0, RecordState.COMMITTED, 0, TransactionPart.NONE, false, row, null);
+        return CellNames.of(
+                        List.of(cell),
+                        (letters + 0.5) * LETTER,
+                        false,
+                        List.of(otherKeys),
+                        (text, _) -> text.length() * LETTER)
+                .line(cell);
+    }
+
+    @Test
+    void keysOfALessonLoseTheWordThatTheyShare() {
+        assertThat(name(11, "tenant-globex", "tenant-acme")).isEqualTo("…globex");
+        assertThat(name(11, "tenant-acme", "tenant-globex")).isEqualTo("…acme");
+        assertThat(name(13, "tenant-acme", "tenant-globex")).isEqualTo("tenant-acme");
+        assertThat(name(11, "tenant-globex", "partner-acme")).isEqualTo("tenant-globex");
     }
 
     @Test
@@ -159,7 +183,8 @@ final class CellNamesTest {
         }
 
         CellNames names =
-                CellNames.of(cells, 5.5 * LETTER, false, (text, _) -> text.length() * LETTER);
+                CellNames.of(
+                        cells, 5.5 * LETTER, false, List.of(), (text, _) -> text.length() * LETTER);
 
         return cells.stream().map(names::line).toList();
     }
