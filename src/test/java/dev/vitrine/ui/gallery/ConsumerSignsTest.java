@@ -274,6 +274,24 @@ class ConsumerSignsTest {
     }
 
     @Test
+    void deadLetterIsNotCalledSkipped() {
+        orders(1);
+        script.topic("unreadable", List.of(List.of(1)));
+        annReads(Map.of("failsOn", "???", "deadLetterTopic", "unreadable"), 0);
+        send("orders", 0, 0, "Ben", "???");
+        send("orders", 0, 1, "Ann", "soup");
+        send("unreadable", 0, 0, "Ben", "???");
+        TopicPartition id = new TopicPartition("orders", 0);
+        GroupPosition.Read soup = new GroupPosition.Read("ann", 1, new RecordId("shop", 2));
+        records.positions.put(id, new GroupPosition(List.of(soup), 0));
+        script.consumed("ann", 1);
+        script.commit("kitchen", id, 2);
+
+        assertThat(texts(Sign.DEAD_LETTER)).containsOnlyOnce("copied");
+        assertThat(texts(Sign.SKIPPED)).isEmpty();
+    }
+
+    @Test
     void memberThatTookOverAndHasNoLagDoesNotSeemBehind() {
         orders(1);
         annReads(Map.of(), 0);

@@ -53,7 +53,7 @@ final class ReadingRule implements SignRule {
             boolean isOneOfSeveral = content.readingGroups().shown(replica.id()).size() > 1;
             Notes.runs(
                             readings.cells(),
-                            cell -> word(replica, content, cell, readings, isOneOfSeveral))
+                            cell -> word(replica, notes, cell, readings, isOneOfSeveral))
                     .forEach(isNews ? notes::add : notes::addIfNamed);
         }
         if (replica.isLeader()
@@ -112,10 +112,11 @@ final class ReadingRule implements SignRule {
 
     private static @Nullable Note word(
             ShownReplica replica,
-            StageContent content,
+            Notes notes,
             Cell cell,
             Readings readings,
             boolean isOneOfSeveral) {
+        StageContent content = notes.content();
         Reader reader = readings.reader();
         String group = reader.group().name();
         int times = readings.of(cell).size();
@@ -138,10 +139,12 @@ final class ReadingRule implements SignRule {
                             meaning,
                             Look.BAR,
                             say("not read"),
-                            content.joinsBrokers() ? say("not read") : "–")
+                            content.joinsBrokers() || content.options().refersTo(meaning)
+                                    ? say("not read")
+                                    : "–")
                     .withTip(cell.part().text());
         }
-        return readings.hasSkipped(cell)
+        return readings.hasSkipped(cell) && copied(replica, reader, cell, notes) == null
                 ? replica.note(
                                 "skipped-" + group,
                                 reader.meaning(Sign.SKIPPED, Ink.DANGER_TEXT, replica.subject()),
