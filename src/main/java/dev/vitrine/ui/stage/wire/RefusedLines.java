@@ -27,6 +27,7 @@ import dev.vitrine.ui.theme.Tint;
 
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Draws the line of each refused client, with the missing right or the failed login on it. It ends
@@ -67,12 +68,12 @@ public record RefusedLines(
         for (ClientView client : denials.isEmpty() ? List.<ClientView>of() : content.clients()) {
             Denial denial = denials.get(client.name());
             if (denial != null) {
-                draw(client.name(), denial);
+                draw(client.name(), client.topics(), denial);
             }
         }
     }
 
-    private void draw(String client, Denial denial) {
+    private void draw(String client, List<String> topics, Denial denial) {
         boolean atLeft = places.left(client) != null;
         Box own = atLeft ? places.left(client) : places.reader(client);
         if (own == null) {
@@ -91,7 +92,7 @@ public record RefusedLines(
             return;
         }
         double barX = to - toBrokers * LineMarks.BAR_WIDTH;
-        double endY = endY(denial, y);
+        double endY = endY(denial, topics, y);
         Tint red = Tint.of(Ink.DANGER);
         drawing.add(
                 new Shape.Line(
@@ -124,13 +125,21 @@ public record RefusedLines(
 
     /// At the row of the topic, clear of the lines that reach it. Otherwise at the nearest point of
     /// the broker.
-    private double endY(Denial denial, double y) {
+    ///
+    /// @param topics those of the client. Beside another row, the line would seem to mean that one
+    private double endY(Denial denial, List<String> topics, double y) {
         Box card = brokers.card(denial.node());
         if (card == null) {
             return y;
         }
-        for (PartitionView row : content.rowsOn(denial.node())) {
-            if (denial instanceof Denial.OfRight right && right.isOfTopic(row.id().topic())) {
+        List<PartitionView> rows = content.rowsOn(denial.node());
+        Predicate<PartitionView> isDenied =
+                row -> denial instanceof Denial.OfRight right && right.isOfTopic(row.id().topic());
+        boolean namesRow = rows.stream().anyMatch(isDenied);
+        for (PartitionView row : rows) {
+            if (namesRow
+                    ? isDenied.test(row)
+                    : rows.size() > 1 && topics.contains(row.id().topic())) {
                 double middle = brokers.wireY(denial.node(), row.id());
                 return geometry.level() == ZoomLevel.RECORDS
                         ? middle + Math.copySign(BAR / 2 + AIR, y - middle)
