@@ -8,6 +8,8 @@ import dev.vitrine.ui.stage.StageLayout;
 import dev.vitrine.ui.stage.content.StageOptions;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -18,12 +20,14 @@ import java.util.stream.IntStream;
 
 /// The width of the cells while a log of a lesson grows.
 class RecordWidthTest {
+    private static final int LAPTOP = 1_108;
+
     private static double width(int records) {
-        return width(records, Map.of());
+        return width(records, Map.of(), LAPTOP);
     }
 
     /// @param settings of its producer; empty for none
-    private static double width(int records, Map<String, String> settings) {
+    private static double width(int records, Map<String, String> settings, int stageWidth) {
         ClusterScript script = new ClusterScript();
         script.nodes(1);
         script.topic("orders", List.of(List.of(1)));
@@ -31,9 +35,10 @@ class RecordWidthTest {
         if (!settings.isEmpty()) {
             script.producer("shop", "orders", settings);
         }
-        Exhibit exhibit = Exhibit.of(StageLayout::new, "", "", script, null, 1_108, 462);
+        Exhibit exhibit = Exhibit.of(StageLayout::new, "", "", script, null, stageWidth, 462);
         StageLayout stage = new StageLayout();
         stage.setOptions(new StageOptions(true, EnumSet.allOf(Term.class), List.of()));
+        stage.setNarrow(stageWidth < LAPTOP);
         stage.setContents(new CannedRecords());
         Drawing drawing = Canned.draw(stage, exhibit, exhibit.width(), exhibit.height());
         String last = "cell-orders-0@1-" + (records - 1);
@@ -54,7 +59,16 @@ class RecordWidthTest {
     void cellsKeepTheirSizeWhileAProducerSendsByItself() {
         Map<String, String> rate = Map.of("rate", "1 rec/s");
 
-        assertThat(IntStream.of(1, 8, 16, 21, 90).mapToObj(records -> width(records, rate)))
-                .containsOnly(width(1, rate));
+        assertThat(IntStream.of(1, 8, 16, 21, 90).mapToObj(records -> width(records, rate, LAPTOP)))
+                .containsOnly(width(1, rate, LAPTOP));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {340, 480})
+    void onANarrowStageALogScrollsAndItsNamesFit(int stageWidth) {
+        assertThat(
+                        IntStream.rangeClosed(1, 22)
+                                .mapToObj(records -> width(records, Map.of(), stageWidth)))
+                .allMatch(width -> width >= 30);
     }
 }

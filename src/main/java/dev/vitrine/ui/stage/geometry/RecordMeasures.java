@@ -133,7 +133,9 @@ public record RecordMeasures(
         if (geometry.grows()) {
             double wide = widePitch(content, width);
             boolean keepsFreePlace =
-                    !hasCopies(content) && wide >= Math.max(NAMES_FIT, pitch - GAP);
+                    !hasCopies(content)
+                            && !content.isNarrow()
+                            && wide >= Math.max(NAMES_FIT, pitch - GAP);
             pitch = keepsFreePlace ? wide : Math.max(pitch, wide);
             // Long keys take the free places.
             pitch =
