@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 /// A student does the actions of a lesson early, twice, or does something else.
 @Timeout(120)
@@ -133,6 +134,23 @@ final class PlayerWithStudentTest {
             assertThat(outcome.broken()).isEmpty();
             assertThat(outcome.wrong()).isEmpty();
         }
+    }
+
+    @Test
+    void groupsHaveFormedBeforeTheFirstStep() throws InterruptedException {
+        Student student =
+                new Student() {
+                    @Override
+                    public void onChapter(int number, Lesson.Chapter chapter) {
+                        Stream.ofNullable(player.now().group("kitchen"))
+                                .flatMap(group -> group.members().stream())
+                                .forEach(member -> heard.add(member.clientId()));
+                    }
+                };
+
+        play("{ \"narrate\": \"A broker.\" }", student);
+
+        assertThat(student.heard).startsWith("cook");
     }
 
     @Test
