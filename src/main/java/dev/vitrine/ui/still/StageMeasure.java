@@ -166,7 +166,7 @@ public final class StageMeasure {
             if (way >= STEP_MIN) {
                 return Optional.of(
                         "%s has moved by %d pixels without a cause"
-                                .formatted(now.getKey(), Math.round(way)));
+                                .formatted(nameOf(now.getKey()), Math.round(way)));
             }
         }
         return cellWidth()
@@ -176,6 +176,12 @@ public final class StageMeasure {
                                 .map(width ->
                                         "the cells have changed their width from %d to %d pixels"
                                                 .formatted(Math.round(width), Math.round(now))));
+    }
+
+    /// `orders-0 on broker 1` for the element `replica-orders-0@1`.
+    private static String nameOf(String id) {
+        return id.replaceFirst("^replica-(.*)@", "$1 on broker ")
+                .replaceFirst("^broker-(?=\\d+$)", "broker ");
     }
 
     private Optional<Double> cellWidth() {

@@ -67,6 +67,7 @@ final class ReferenceCheckTest {
     @Tag("sweep")
     @ValueSource(
             strings = {
+                "add-partitions",
                 "atomic-transfers",
                 "broker-failure",
                 "broker-maintenance",

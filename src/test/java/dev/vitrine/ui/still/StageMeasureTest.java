@@ -95,7 +95,7 @@ class StageMeasureTest {
     @Test
     void aBrokerMayMoveOnlyWhenAnotherComesOrGoes() {
         assertThat(brokersAt(20).jumpSince(brokersAt(40)))
-                .hasValue("broker-1 has moved by 20 pixels without a cause");
+                .hasValue("broker 1 has moved by 20 pixels without a cause");
         assertThat(brokersAt(20, 60).jumpSince(brokersAt(40))).isEmpty();
     }
 
@@ -103,7 +103,14 @@ class StageMeasureTest {
         List<DrawnElement> rows = new ArrayList<>();
         for (String name : names) {
             Box box = new Box(0, top + 20 * rows.size(), 50, 20);
-            rows.add(new DrawnElement(name, DrawnElement.Role.REPLICA, "", "", "", box));
+            rows.add(
+                    new DrawnElement(
+                            "replica-" + name + "-0@1",
+                            DrawnElement.Role.REPLICA,
+                            "",
+                            "",
+                            "",
+                            box));
         }
         return new StageMeasure(new Drawing(200, 100, List.of(), rows));
     }
@@ -111,7 +118,7 @@ class StageMeasureTest {
     @Test
     void aLogMayNotMoveWhenAnotherComes() {
         assertThat(logsFrom(30, "orders", "payments").jumpSince(logsFrom(40, "orders")))
-                .hasValue("orders has moved by 10 pixels without a cause");
+                .hasValue("orders-0 on broker 1 has moved by 10 pixels without a cause");
         assertThat(logsFrom(40, "orders", "payments").jumpSince(logsFrom(40, "orders"))).isEmpty();
     }
 }

@@ -7,6 +7,7 @@ import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.ViewDirective.Target;
 import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.tools.Tool;
 
 import java.util.EnumSet;
 import java.util.List;
@@ -57,6 +58,14 @@ final class BrokerNeeds {
                     Sign.ADVERTISED_ADDRESS,
                     Sign.AUTO_CREATE);
 
+    /// The tools whose output names brokers.
+    private static final Set<Tool> TOOLS =
+            EnumSet.of(
+                    Tool.TOPICS,
+                    Tool.REASSIGN_PARTITIONS,
+                    Tool.LEADER_ELECTION,
+                    Tool.METADATA_QUORUM);
+
     /// A text may speak of the copies without a reference.
     private static final Pattern WORDS = Pattern.compile("(?i)brokers|repli[ck]|leader|follower");
 
@@ -90,9 +99,9 @@ final class BrokerNeeds {
                     Action.AddBroker _,
                     Action.RemoveBroker _,
                     Action.Reassign _,
-                    Action.Elect _,
-                    Action.Command _ ->
+                    Action.Elect _ ->
                     true;
+            case Action.Command run -> TOOLS.contains(run.command().tool());
             default -> false;
         };
     }

@@ -72,7 +72,7 @@ public record LeftOut(List<String> topics, Set<String> clients, boolean keepsCha
                             && !standsForGroup(client, now, snapshot);
             if (isElsewhere
                     || isOver
-                    || isBystander(client, needs.ofChapter(), snapshot)
+                    || isBystander(client, needs, snapshot)
                     || (!needs.showsClosed() && used.isEmpty() && isGoneUnnamed(client, options))) {
                 clients.add(client.name());
             }
@@ -91,7 +91,8 @@ public record LeftOut(List<String> topics, Set<String> clients, boolean keepsCha
     }
 
     /// Whether the chapter is about other groups of a consumer's topics.
-    private static boolean isBystander(ClientView client, Set<Subject> needed, Snapshot snapshot) {
+    private static boolean isBystander(ClientView client, StepNeeds needs, Snapshot snapshot) {
+        Set<Subject> needed = needs.ofChapter();
         Set<String> groups =
                 snapshot.clients().stream()
                         .filter(each ->
@@ -101,7 +102,14 @@ public record LeftOut(List<String> topics, Set<String> clients, boolean keepsCha
                                 needed.contains(new Subject.OfClient(each.name()))
                                         || needed.contains(new Subject.OfGroup(each.group())))
                         .map(ClientView::group)
-                        .collect(Collectors.toSet());
+                        .collect(Collectors.toCollection(HashSet::new));
+        // A consumer that the step will start has its place already.
+        needs.outlook().consumers().stream()
+                .filter(plan -> needs.now().contains(new Subject.OfClient(plan.name())))
+                .filter(plan ->
+                        !plan.group().isEmpty()
+                                && !Collections.disjoint(plan.topics(), client.topics()))
+                .forEach(plan -> groups.add(plan.group()));
         return !client.group().isEmpty() && !groups.isEmpty() && !groups.contains(client.group());
     }
 

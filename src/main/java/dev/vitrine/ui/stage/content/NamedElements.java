@@ -168,7 +168,8 @@ public record NamedElements(Reference reference, List<DrawnElement> elements) {
         if (all.stream().anyMatch(each -> each.role() == DrawnElement.Role.REPLICA)
                 && all.stream().noneMatch(each -> each.role() == DrawnElement.Role.RECORD)) {
             return "The stage shows no records: there are none yet, or the rows are too low for"
-                    + " them. Wait for what the sign says, or use at most six partitions.";
+                    + " them. Six rows fit. The output of a command takes room in its whole"
+                    + " chapter, so give it a chapter of its own.";
         }
         if (sign == Sign.RECORDS) {
             return "The log has no such record yet, or too many records for the room. Wait for the"
