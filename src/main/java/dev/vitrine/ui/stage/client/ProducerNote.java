@@ -132,7 +132,7 @@ record ProducerNote(
                         .toList();
         // The number and its unit stay on one line.
         String amount = PartitionPicks.kilobytes(limit).replace(' ', '\u00a0');
-        String rule = say("No key: it picks a partition again after %s", amount);
+        String rule = say("No key: it picks again at random after %s", amount);
         List<CardPart> lines =
                 CardPart.Line.wrapped(
                         drawing, rule, TextStyle.STRONG, Ink.TEXT, CardNote.inner(width));
