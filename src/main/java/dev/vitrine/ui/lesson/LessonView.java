@@ -65,7 +65,9 @@ public final class LessonView extends BorderPane {
 
     private static final double STRIP_SHARE = 0.26;
 
-    /// In a narrow window, and in a chapter that shows the output of commands.
+    private static final int STEPS_FOR_A_COMMAND_MAX = 4;
+
+    /// In a narrow window, and in a chapter with many commands.
     private static final double NARROW_SHARE = 0.31;
 
     private static final double OUTPUT_SHARE = 0.48;
@@ -291,10 +293,19 @@ public final class LessonView extends BorderPane {
                 lesson != null
                         && chapter >= 1
                         && chapter <= lesson.chapters().size()
-                        && lesson.chapters().get(chapter - 1).steps().stream()
-                                .flatMap(step -> step.actions().stream())
-                                .anyMatch(Action.Command.class::isInstance);
+                        && hasManyCommands(lesson.chapters().get(chapter - 1));
         return hasOutput ? OUTPUT_SHARE : narrow.get() ? NARROW_SHARE : STRIP_SHARE;
+    }
+
+    /// For a rare command the stage shrinks only while its output is there. Otherwise all steps of
+    /// the chapter would have low rows.
+    private static boolean hasManyCommands(Lesson.Chapter chapter) {
+        long commands =
+                chapter.steps().stream()
+                        .filter(step ->
+                                step.actions().stream().anyMatch(Action.Command.class::isInstance))
+                        .count();
+        return commands * STEPS_FOR_A_COMMAND_MAX >= chapter.steps().size();
     }
 
     /// Whether the window is so narrow that things stand one below the other.

@@ -38,6 +38,11 @@ public final class ReferenceCheck extends StillLesson {
     /// The picture before, in the same chapter; null for none.
     private @Nullable StageMeasure before;
 
+    /// Of the picture before. The stage may make room for the output of a command.
+    private boolean hadOutput;
+
+    private @Nullable Box areaBefore;
+
     private CodePage code = CodePage.NONE;
 
     /// Pixels of the screen for one of the drawing, in the last step.
@@ -116,8 +121,13 @@ public final class ReferenceCheck extends StillLesson {
         StageMeasure now = new StageMeasure(stage);
         String moment = "In step %s %s, ".formatted(name, where);
         now.faults().forEach(fault -> findings.crowded(moment + fault + "."));
+        boolean hasOutput = !window.model().references().outputsProperty().get().isEmpty();
+        Box area = new Box(0, 0, stage.width(), stage.height());
+        boolean makesRoom = hasOutput != hadOutput && !area.equals(areaBefore);
+        hadOutput = hasOutput;
+        areaBefore = area;
         // The controls can add any number of records.
-        if (before != null && !name.equals(TRIED) && !name.equals(CODE)) {
+        if (before != null && !makesRoom && !name.equals(TRIED) && !name.equals(CODE)) {
             now.jumpSince(before).ifPresent(jump -> findings.jumped(moment + jump + "."));
         }
         if (!isProjector) {

@@ -74,8 +74,10 @@ final class ReferenceCheckTest {
                 "dead-letters",
                 "lag-replay",
                 "min-isr",
+                "offsets-lag-replay",
                 "pipeline",
                 "poison-booking",
+                "poison-pill",
                 "replay-after-bug",
                 "scale-group",
                 "transactions"

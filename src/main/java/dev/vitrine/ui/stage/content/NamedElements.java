@@ -168,8 +168,7 @@ public record NamedElements(Reference reference, List<DrawnElement> elements) {
         if (all.stream().anyMatch(each -> each.role() == DrawnElement.Role.REPLICA)
                 && all.stream().noneMatch(each -> each.role() == DrawnElement.Role.RECORD)) {
             return "The stage shows no records: there are none yet, or the rows are too low for"
-                    + " them. Six rows fit. The output of a command takes room in its whole"
-                    + " chapter, so give it a chapter of its own.";
+                    + " them. Six rows fit, and about three beside the output of a command.";
         }
         if (sign == Sign.RECORDS) {
             return "The log has no such record yet, or too many records for the room. Wait for the"
