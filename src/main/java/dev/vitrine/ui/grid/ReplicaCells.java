@@ -211,8 +211,30 @@ final class ReplicaCells {
                     shown.isEmpty(),
                     on);
         }
-        if (log != null && partition.leader() == node.id() && !row.hasSecondLine()) {
-            lastOffset(log, window, row.words(cells), on);
+        if (drawn != null && partition.leader() == node.id() && !row.hasSecondLine()) {
+            offsetsAbove(drawn, row.words(cells));
+        }
+    }
+
+    /// The brokers' shared column has no word for the leader, so its line is often free for all
+    /// offsets.
+    private void offsetsAbove(LogDrawing drawn, Box line) {
+        ReplicaView log = drawn.row().log();
+        OffsetWindow window = drawn.track().window();
+        boolean isNamed = scene.isNamed(offsetsOf(log, Ink.MUTED));
+        if (scene.joinsBrokers()) {
+            double end = window.x(Math.clamp(log.logEndOffset(), window.from(), window.to()));
+            Box part = new Box(line.x(), line.y(), end - line.x(), line.height());
+            placer.add(
+                    isNamed,
+                    () -> {
+                        if (isNamed || placer.taken().hasNoText(part)) {
+                            offsets(drawn, line);
+                        }
+                    });
+        }
+        if (!scene.joinsBrokers() || !isNamed) {
+            lastOffset(log, window, line, drawn.track().on());
         }
     }
 
@@ -296,11 +318,15 @@ final class ReplicaCells {
                         Shape.Dash.SOLID));
     }
 
+    private static SignMeaning offsetsOf(ReplicaView log, Ink ink) {
+        Subject replica = new Subject.OfReplica(log.id().topic(), log.id().partition(), log.node());
+        return SignMeaning.of(Sign.OFFSETS, ink, replica);
+    }
+
     /// Without it, logs of different lengths would look alike.
     private void lastOffset(ReplicaView log, OffsetWindow window, Box line, Tint on) {
         long last = Math.min(window.to(), log.logEndOffset()) - 1;
-        Subject replica = new Subject.OfReplica(log.id().topic(), log.id().partition(), log.node());
-        SignMeaning meaning = SignMeaning.of(Sign.OFFSETS, Ink.MUTED, replica);
+        SignMeaning meaning = offsetsOf(log, Ink.MUTED);
         boolean isNamed = scene.isNamed(meaning);
         if (last >= window.from()
                 && scene.explains(Term.OFFSET)
@@ -316,7 +342,12 @@ final class ReplicaCells {
                                     say("offset %s", text),
                                     text)
                             .named(isNamed),
-                    List.of(new Place(line, x, on)));
+                    // Above another cell it would be that one's offset.
+                    List.of(
+                            isNamed
+                                    ? new Place(line, x, on)
+                                    : Place.around(
+                                            window.x(last) + window.cellWidth() / 2, line, on)));
         }
     }
 
@@ -342,8 +373,7 @@ final class ReplicaCells {
         }
         Box all = Box.union(boxes);
         placer.taken().reserve(all);
-        Subject replica = new Subject.OfReplica(log.id().topic(), log.id().partition(), log.node());
-        SignMeaning meaning = SignMeaning.of(Sign.OFFSETS, Ink.ACCENT, replica);
+        SignMeaning meaning = offsetsOf(log, Ink.ACCENT);
         if (scene.isNamed(meaning)) {
             Box last = drawn.track().cell(end - 1);
             Box box = all.union(new Box(last.x(), line.y(), last.width(), line.height()));

@@ -183,7 +183,7 @@ record GridReadings(StageContent content, RecordContents contents) {
                             new SignMeaning(Sign.READ, about, null, ink)
                                     .at(0, readings.reader().passed()),
                             // Earlier owners count too.
-                            "✓ " + say("%s read in all", grouped(read)),
+                            "✓ " + say("%s read here", grouped(read)),
                             "✓"));
         }
         return all.stream().filter(Note::isNamed).toList();

@@ -352,6 +352,32 @@ class GridSignsTest {
         assertThat(draw().element("replica-orders-2@1")).isNotNull();
     }
 
+    @Test
+    void theSharedColumnShowsWhereACommitIsInTheLog() {
+        refer(Sign.COMMITTED, null, new Subject.OfGroup("kitchen"));
+        playChapterWithoutBrokers();
+
+        DrawnElement mark = element("committed-here-kitchen-orders-2@3");
+        assertThat(mark.text()).isEqualTo("committed 6");
+        assertThat(element("cell-orders-2@3-6").bounds().x())
+                .isBetween(mark.bounds().x(), mark.bounds().right());
+    }
+
+    @Test
+    void lowRowsOfTheSharedColumnHaveOffsetsAboveTheirRecords() {
+        height = 300;
+        refer(Sign.OFFSETS, null, new Subject.OfPartition("orders", 2));
+        refer(Sign.POSITION, null, new Subject.OfGroup("nobody"));
+        playChapterWithoutBrokers();
+
+        Box cell = element("cell-orders-2@3-6").bounds();
+        assertThat(draw().labels())
+                .anyMatch(label ->
+                        label.text().equals("6")
+                                && Math.abs(label.box().centreX() - cell.centreX()) < 2
+                                && label.box().bottom() <= cell.y());
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {390, 480, 950})
     void brokersShareAColumnOnANarrowStageToo(int narrow) {

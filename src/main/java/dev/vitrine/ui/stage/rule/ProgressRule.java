@@ -41,6 +41,10 @@ final class ProgressRule implements SignRule {
             // groups share one.
             if ((content.joinsBrokers() || hasTopics) && isNamed(replica, group, notes, Sign.LAG)) {
                 waiting(replica, group, hasTopics ? Look.FRAME : Look.BRACKET, notes);
+            } else if (content.joinsBrokers()
+                    && groups.size() == 1
+                    && isNamed(replica, group, notes, Sign.COMMITTED)) {
+                committed(replica, group.reader(), notes);
             }
             if (hasTopics) {
                 continued(replica, group, notes);
@@ -77,6 +81,21 @@ final class ProgressRule implements SignRule {
                                     look,
                                     say("lag %s", grouped(end - reader.committed())))
                             .over(reader.committed(), end));
+        }
+    }
+
+    /// The group's column has the number. This shows its place in the log, unless the bracket of
+    /// the lag begins there.
+    private static void committed(ShownReplica replica, Reader reader, Notes notes) {
+        if (reader.committed() >= 0) {
+            notes.addIfRoom(
+                    replica.note(
+                                    "committed-here-" + reader.group().name(),
+                                    reader.meaning(
+                                            Sign.COMMITTED, reader.textInk(), replica.subject()),
+                                    Look.PILL,
+                                    say("committed %s", grouped(reader.committed())))
+                            .before(reader.committed()));
         }
     }
 
