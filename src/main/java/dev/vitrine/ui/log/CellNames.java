@@ -60,7 +60,7 @@ record CellNames(
             }
         }
         DistinctTexts small = shortener(width - AIR, TextStyle.SMALL, measure);
-        Map<RecordRow, String> own = withoutSharedStart(cells, otherKeys, small);
+        Map<RecordRow, String> own = withoutSharedStart(cells, otherKeys, width, measure);
         own.putAll(alike(cells, width, small, measure));
         own.putAll(numbered(cells, small));
         Map<RecordRow, String> lines = new LinkedHashMap<>(own);
@@ -78,7 +78,7 @@ record CellNames(
     /// The records of a lesson whose names begin with the same word, such as `tenant-acme` and
     /// `tenant-globex`, if one of them is too long.
     private static Map<RecordRow, String> withoutSharedStart(
-            List<Cell> cells, List<String> otherKeys, DistinctTexts shortener) {
+            List<Cell> cells, List<String> otherKeys, double width, TextMeasure measure) {
         Map<RecordRow, String> names = new LinkedHashMap<>();
         for (Cell cell : cells) {
             RecordRow record = cell.record();
@@ -90,7 +90,9 @@ record CellNames(
         all.addAll(names.values());
         // What the first and the last share, all share.
         int start = all.size() < 2 ? 0 : sharedWords(all.first(), all.last());
-        if (start == 0 || all.stream().allMatch(shortener::fits)) {
+        if (start == 0
+                || all.stream()
+                        .allMatch(name -> CellLabel.of(name, width, measure).text().equals(name))) {
             names.clear();
         }
         names.replaceAll((_, name) -> "…" + name.substring(start));
