@@ -17,14 +17,28 @@ import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.run.RecordRow;
 import dev.vitrine.ui.Fx;
 import dev.vitrine.ui.draw.Drawing;
+import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.DrawingInput;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.FontMeasure;
+import dev.vitrine.ui.draw.RecordHighlight;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.draw.TakenPlaces;
+import dev.vitrine.ui.grid.ZoomLevel;
+import dev.vitrine.ui.sign.Placer;
 import dev.vitrine.ui.stage.StageLayout;
+import dev.vitrine.ui.stage.broker.BrokerCards;
+import dev.vitrine.ui.stage.client.ClientColumns;
+import dev.vitrine.ui.stage.content.Highlight;
+import dev.vitrine.ui.stage.content.ReceivedRecords;
 import dev.vitrine.ui.stage.content.RecordContents;
+import dev.vitrine.ui.stage.content.StageContent;
 import dev.vitrine.ui.stage.content.StageOptions;
+import dev.vitrine.ui.stage.geometry.StageGeometry;
+import dev.vitrine.ui.stage.part.ClientPlaces;
+import dev.vitrine.ui.stage.wire.LinkLines;
+import dev.vitrine.ui.stage.wire.Routes;
 import dev.vitrine.ui.theme.Theme;
 import dev.vitrine.workload.ReceivedRecord;
 import dev.vitrine.workload.ledger.GroupPosition;
@@ -271,6 +285,48 @@ class ConsumerSignsTest {
         assertThat(texts(Sign.UNREAD)).isEmpty();
         assertThat(texts(Sign.DEAD_LETTER)).containsOnlyOnce("copied");
         assertThat(labels()).contains("has read 1");
+    }
+
+    /// A consumer may finish a record of a partition that another member has by now.
+    @Test
+    void aRecordNeverTravelsOnTheWireOfAnotherPartition() {
+        orders(2);
+        annReads(Map.of(), 0, 1);
+        benJoins();
+        annAndBenShare();
+
+        Routes routes = routesOnCards();
+
+        assertThat(routes.ofRecords("ann", 1, false, new TopicPartition("orders", 0))).isNotNull();
+        assertThat(routes.ofRecords("ann", 1, false, new TopicPartition("orders", 1))).isNull();
+    }
+
+    private Routes routesOnCards() {
+        StageOptions options = new StageOptions(true, EnumSet.allOf(Term.class), List.of());
+        StageContent content =
+                new StageContent(script.snapshot(), script.nowMs(), options, List.of());
+        StageGeometry.Load load =
+                new StageGeometry.Load(
+                        List.of(2), false, 60, 0, false, StageGeometry.Sides.BOTH, true, 0);
+        StageGeometry geometry = StageGeometry.of(ZoomLevel.RECORDS, 1_150, 440, load);
+        DrawingBuilder drawing = new DrawingBuilder((text, _) -> 7.0 * text.length());
+        Highlight none = Highlight.of(script.snapshot(), null);
+        BrokerCards brokers =
+                new BrokerCards(
+                        drawing,
+                        Theme.LIGHT.palette(),
+                        content,
+                        geometry,
+                        none,
+                        RecordHighlight.NONE,
+                        contents,
+                        new Placer(drawing, new TakenPlaces(drawing)));
+        ClientPlaces places =
+                new ClientColumns(drawing, content, none, List.of(), ReceivedRecords.NONE, contents)
+                        .draw(geometry.clients(), geometry.groups());
+        LinkLines lines = new LinkLines(drawing, content, geometry, brokers, places, none);
+        lines.draw();
+        return lines;
     }
 
     @Test

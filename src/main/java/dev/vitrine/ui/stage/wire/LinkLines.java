@@ -461,7 +461,14 @@ public final class LinkLines implements Routes {
         Shape.Wire own = wires.get(new Key(client, node, writes, id));
         ClientView view = content.snapshot().client(client);
         GroupView group = view == null ? null : content.snapshot().group(view.group());
-        if (own == null && !writes && group != null && group.state().isRebalancing()) {
+        boolean readsOthers =
+                wires.keySet().stream()
+                        .anyMatch(key ->
+                                key.client().equals(client) && !key.toBroker() && key.id() != null);
+        if (own == null
+                && !writes
+                && group != null
+                && (group.state().isRebalancing() || readsOthers)) {
             // The consumer works on what it fetched before it gave the partition back.
             return null;
         }
