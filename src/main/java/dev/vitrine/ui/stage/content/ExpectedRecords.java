@@ -9,8 +9,10 @@ import dev.vitrine.workload.KeyNumber;
 import dev.vitrine.workload.ProducerPlan;
 import dev.vitrine.workload.TransactionCall;
 
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -26,11 +28,11 @@ final class ExpectedRecords {
     private final Map<String, Integer> partitions = new HashMap<>();
     private final Map<TopicPartition, Long> records = new HashMap<>();
 
-    private final Map<String, Integer> changed = new HashMap<>();
+    private final Map<String, Integer> changed = new TreeMap<>();
 
     /// @param isOfChapter whether the chapter on the stage has it, and not an earlier one
     void add(Action action, boolean isOfChapter) {
-        Map<String, Integer> before = Map.copyOf(partitions);
+        Map<String, Integer> before = new HashMap<>(partitions);
         add(action);
         // Without a majority, a request waits until a later chapter.
         if (isOfChapter || action instanceof Action.Unawaited) {
@@ -44,7 +46,7 @@ final class ExpectedRecords {
 
     /// The number of partitions of each topic that the chapter makes, enlarges or deletes.
     Map<String, Integer> changedTopics() {
-        return Map.copyOf(changed);
+        return Collections.unmodifiableMap(changed);
     }
 
     private void add(Action action) {
