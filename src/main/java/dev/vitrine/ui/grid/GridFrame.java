@@ -252,6 +252,10 @@ public final class GridFrame {
     }
 
     private double foot() {
+        // The foot of the shared column also has the buttons of a lesson.
+        if (scene.joinsBrokers()) {
+            return TALL_FOOT;
+        }
         return groupColumns() == 0 ? GAP : isTall() ? TALL_FOOT : FOOT;
     }
 

@@ -43,11 +43,16 @@ public record GridRow(
     }
 
     boolean hasSecondLine() {
-        return isTall && height >= SECOND_LINE_FROM;
+        return isTall && height >= (hasReaderMarks ? THIRD_LINE_FROM - LINE : SECOND_LINE_FROM);
     }
 
     boolean hasThirdLine() {
         return isTall && height >= THIRD_LINE_FROM - (hasReaderMarks ? LINE : 0);
+    }
+
+    /// Whether each cell has its offset, because the row has no line for them.
+    boolean hasOffsetsAtCells() {
+        return isTall && hasReaderMarks && !hasSecondLine();
     }
 
     /// The height of a tall row without its cells.
@@ -57,7 +62,11 @@ public record GridRow(
 
     private double cellHeight() {
         return isTall
-                ? Math.min(CELL_MAX, height - around() - (hasSecondLine() ? 2 * AIR : AIR + 1))
+                ? Math.min(
+                        CELL_MAX,
+                        height
+                                - around()
+                                - (hasSecondLine() ? 2 * AIR : hasReaderMarks ? 1 : AIR + 1))
                 : Math.min(
                         height > TALL_MIN ? CELL_MAX : LOW_CELL_MAX,
                         Math.max(height - AIR - 1, TextStyle.STRONG.height()));

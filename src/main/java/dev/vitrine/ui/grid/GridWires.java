@@ -206,8 +206,7 @@ public final class GridWires {
         }
         OffsetWindow window =
                 windows.computeIfAbsent(
-                        cells,
-                        _ -> new RowWindows(scene, frame.level()).of(row.partition(), cells));
+                        cells, _ -> new RowWindows(scene, frame.level()).of(row, cells));
         long end = Math.clamp(row.partition().logEnd(), window.from() + 1, window.to());
         return new Point(window.x(end), row.laneOut());
     }

@@ -3,6 +3,7 @@ package dev.vitrine.ui.grid;
 import static dev.vitrine.text.Texts.say;
 import static dev.vitrine.ui.draw.NumberFormats.grouped;
 
+import dev.vitrine.lesson.Sign;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.DrawnElement;
@@ -153,7 +154,11 @@ final class GroupColumns {
         } else {
             boolean isFirst = card(owner, group.ink(), card);
             TextStyle style = first.isTall() ? TextStyle.TITLE : TextStyle.SMALL_STRONG;
-            boolean sharesLine = isFirst && !owner.notes().isEmpty() && rows.size() == 1;
+            boolean sharesLine =
+                    isFirst
+                            && rows.size() == 1
+                            && owner.notes().stream()
+                                    .anyMatch(note -> note.look() != Note.Look.QUIET);
             double room =
                     first.isTall()
                             ? line.width() * (sharesLine ? NAME_SHARE : 1)
@@ -187,7 +192,11 @@ final class GroupColumns {
                 }
             }
             bars.draw(group, own, row, inner, on);
-            own.notes().forEach(note -> placer.add(note, freeLines(row, inner, on)));
+            List<Place> free = new ArrayList<>(freeLines(row, inner, on));
+            if (row.isTall() && own.lag() == 0) {
+                free.add(Place.rightIn(row.cells(inner), on));
+            }
+            (row.isTall() ? own.besideLog() : own.notes()).forEach(note -> placer.add(note, free));
         }
         // After the lags, which matter more.
         notes.forEach(note -> placer.add(note, places));
@@ -289,8 +298,15 @@ final class GroupColumns {
             Member member = members.get(i);
             Box box = new Box(foot.x() + i * pitch, foot.y() + 1, pitch - 2, foot.height() - 4);
             card(member, group.ink(), box);
-            Box first = new Box(box.x() + PADDING / 2, box.y() + 1, box.width() - PADDING, LINE);
-            Box second = new Box(first.x(), first.bottom(), first.width(), LINE);
+            double side = shown > 1 ? PADDING - 1 : PADDING;
+            double line = hasTwoLines ? LINE - 2 : LINE;
+            Box first =
+                    new Box(
+                            box.x() + side,
+                            box.y() + (hasTwoLines ? 2 : 1),
+                            box.width() - 2 * side,
+                            line);
+            Box second = new Box(first.x(), first.bottom() + 1, first.width(), line);
             if (hasTwoLines && shown == 1) {
                 first = button(member, first, drawing.width(member.name(), TextStyle.STRONG));
             }
@@ -309,8 +325,17 @@ final class GroupColumns {
                     TextStyle.STRONG,
                     ink(member),
                     CARD);
-            Place place = hasTwoLines ? Place.leftIn(second, CARD) : Place.rightIn(first, CARD);
-            member.notes().forEach(note -> placer.add(note, List.of(place)));
+            Place beside = Place.rightIn(first, CARD);
+            Place below = Place.leftIn(second, CARD);
+            for (Note note : member.notes()) {
+                // The state is one word, and leaves the second line to its cause.
+                boolean isBeside = note.meaning().sign() == Sign.STATE && member.notes().size() > 1;
+                placer.add(
+                        note,
+                        !hasTwoLines
+                                ? List.of(beside)
+                                : isBeside ? List.of(beside, below) : List.of(below));
+            }
         }
         if (!rest.isEmpty()) {
             Box box = new Box(foot.right() - moreWidth, foot.y(), moreWidth, foot.height());

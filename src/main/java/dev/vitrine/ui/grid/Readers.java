@@ -53,13 +53,15 @@ public record Readers(
     /// @param committed null if it is not shown, like `waiting`
     /// @param unowned says that nobody reads it
     /// @param notes what else is worth saying
+    /// @param besideLog those of the notes that a tall row does not have at its records
     public record Reading(
             @Nullable Member owner,
             long lag,
             @Nullable Note committed,
             @Nullable Note waiting,
             Note unowned,
-            List<Note> notes) {}
+            List<Note> notes,
+            List<Note> besideLog) {}
 
     boolean reads(TopicView topic) {
         return topic.partitions().stream().anyMatch(each -> rows.containsKey(each.id()));

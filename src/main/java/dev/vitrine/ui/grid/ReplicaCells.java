@@ -5,7 +5,6 @@ import static dev.vitrine.ui.draw.NumberFormats.grouped;
 
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.lesson.Sign;
-import dev.vitrine.lesson.Term;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
@@ -34,7 +33,6 @@ import dev.vitrine.ui.theme.Tint;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -126,12 +124,7 @@ final class ReplicaCells {
             end(node, partition, role, new Box(cells.x(), cells.y(), END_WIDTH, cells.height()));
             double x = cells.x() + END_WIDTH + 2 * AIR;
             Box rest = new Box(x, cells.y(), cells.right() - x, cells.height());
-            log(
-                    node,
-                    partition,
-                    new RowWindows(scene, frame.level()).of(partition, rest),
-                    rest,
-                    signs);
+            log(node, row, new RowWindows(scene, frame.level()).of(row, rest), rest, signs);
         } else {
             end(node, partition, role, cells);
         }
@@ -143,12 +136,12 @@ final class ReplicaCells {
     private void records(GridRow row, NodeView node, Box cells, Signs signs) {
         PartitionView partition = row.partition();
         Tint on = Grid.ground(node);
-        OffsetWindow window = new RowWindows(scene, frame.level()).of(partition, cells);
+        OffsetWindow window = new RowWindows(scene, frame.level()).of(row, cells);
         ReplicaView log = partition.log(node.id());
-        LogDrawing drawn = log(node, partition, window, cells, signs);
+        LogDrawing drawn = log(node, row, window, cells, signs);
         List<Cell> shown = drawn == null ? List.of() : drawn.row().cells(window);
         if (drawn != null && partition.leader() == node.id() && row.hasSecondLine()) {
-            offsets(drawn, row.secondLine(cells));
+            new RowOffsets(scene, placer, drawn).below(row.secondLine(cells));
         }
         if (drawn != null && partition.leader() == node.id()) {
             scene.offerAnswers(drawn, placer.taken());
@@ -170,13 +163,7 @@ final class ReplicaCells {
                 partition.replicas().size() == 1
                         ? List.of(row.words(cells), row.secondLine(frame.labels()))
                         : List.of(row.words(cells));
-        List<Note> notes =
-                new ArrayList<>(
-                        scene.notes(node, partition, drawn == null ? null : drawn.row(), shown));
-        // Where other words take a part of the only line, those records would seem unread.
-        if (!row.hasThirdLine() && notes.stream().anyMatch(ReplicaCells::isWordOfLog)) {
-            notes.removeIf(note -> note.meaning().sign() == Sign.READ);
-        }
+        List<Note> notes = scene.notes(node, partition, drawn == null ? null : drawn.row(), shown);
         // The word for the leader gives way only to what a text says of the records below it.
         boolean isLineNeeded =
                 !row.hasThirdLine()
@@ -212,30 +199,19 @@ final class ReplicaCells {
                     on);
         }
         if (drawn != null && partition.leader() == node.id() && !row.hasSecondLine()) {
-            offsetsAbove(drawn, row.words(cells));
+            RowOffsets offsets = new RowOffsets(scene, placer, drawn);
+            if (tab(row, window) > 0) {
+                offsets.atCells();
+            } else {
+                offsets.last(row.words(cells));
+            }
         }
     }
 
-    /// The brokers' shared column has no word for the leader, so its line is often free for all
-    /// offsets.
-    private void offsetsAbove(LogDrawing drawn, Box line) {
-        ReplicaView log = drawn.row().log();
-        OffsetWindow window = drawn.track().window();
-        boolean isNamed = scene.isNamed(offsetsOf(log, Ink.MUTED));
-        if (scene.joinsBrokers()) {
-            double end = window.x(Math.clamp(log.logEndOffset(), window.from(), window.to()));
-            Box part = new Box(line.x(), line.y(), end - line.x(), line.height());
-            placer.add(
-                    isNamed,
-                    () -> {
-                        if (isNamed || placer.taken().hasNoText(part)) {
-                            offsets(drawn, line);
-                        }
-                    });
-        }
-        if (!scene.joinsBrokers() || !isNamed) {
-            lastOffset(log, window, line, drawn.track().on());
-        }
+    /// Cells that a text has made narrow have no room for their offsets.
+    private double tab(GridRow row, OffsetWindow window) {
+        double tab = new RowWindows(scene, frame.level()).tab(row);
+        return Detail.of(window.pitch() - tab) == Detail.NAMED ? tab : 0;
     }
 
     /// A copy that has fallen behind would seem to have only the records that are in view.
@@ -270,11 +246,6 @@ final class ReplicaCells {
                 cells.x() + AIR, cells.centreY() - height / 2, cells.width() - 2 * AIR, height);
     }
 
-    private static boolean isWordOfLog(Note note) {
-        return !note.forms().getFirst().isEmpty()
-                && !(note.at() instanceof Anchor.Cells at && !at.group().isEmpty());
-    }
-
     private static boolean isAtFirstCells(Note note, OffsetWindow window, Box cells) {
         if (!note.isNamed()
                 || note.forms().getFirst().isEmpty()
@@ -287,7 +258,8 @@ final class ReplicaCells {
 
     /// @return null if the broker has no log yet
     private @Nullable LogDrawing log(
-            NodeView node, PartitionView partition, OffsetWindow window, Box cells, Signs signs) {
+            NodeView node, GridRow row, OffsetWindow window, Box cells, Signs signs) {
+        PartitionView partition = row.partition();
         ReplicaView log = partition.log(node.id());
         if (log == null) {
             return null;
@@ -300,7 +272,11 @@ final class ReplicaCells {
                 new Box(cells.x(), Math.floor(cells.centreY() - height / 2), cells.width(), height);
         LogTrack track = new LogTrack(drawing, palette, box, window, Grid.ground(node), signs);
         LogDrawing drawn = new LogDrawing(scene.row(node, partition, log, window), track);
-        drawn.draw(scene.wantedRecords(), scene.valueWidth(), scene.keys(partition.id().topic()));
+        drawn.draw(
+                scene.wantedRecords(),
+                scene.valueWidth(),
+                scene.keys(partition.id().topic()),
+                tab(row, window));
         new LogElements(drawn).addCells(scene.isExplored());
         return drawn;
     }
@@ -316,69 +292,6 @@ final class ReplicaCells {
                         2,
                         Tint.of(Ink.MUTED),
                         Shape.Dash.SOLID));
-    }
-
-    private static SignMeaning offsetsOf(ReplicaView log, Ink ink) {
-        Subject replica = new Subject.OfReplica(log.id().topic(), log.id().partition(), log.node());
-        return SignMeaning.of(Sign.OFFSETS, ink, replica);
-    }
-
-    /// Without it, logs of different lengths would look alike.
-    private void lastOffset(ReplicaView log, OffsetWindow window, Box line, Tint on) {
-        long last = Math.min(window.to(), log.logEndOffset()) - 1;
-        SignMeaning meaning = offsetsOf(log, Ink.MUTED);
-        boolean isNamed = scene.isNamed(meaning);
-        if (last >= window.from()
-                && scene.explains(Term.OFFSET)
-                && (isNamed || window.from() > 0)) {
-            String text = grouped(last);
-            double x =
-                    window.x(last) + (window.cellWidth() - drawing.width(text, TextStyle.BODY)) / 2;
-            placer.add(
-                    Note.of(
-                                    "offsets-" + log.id() + "@" + log.node(),
-                                    Note.Look.QUIET,
-                                    meaning,
-                                    say("offset %s", text),
-                                    text)
-                            .named(isNamed),
-                    // Above another cell it would be that one's offset.
-                    List.of(
-                            isNamed
-                                    ? new Place(line, x, on)
-                                    : Place.around(
-                                            window.x(last) + window.cellWidth() / 2, line, on)));
-        }
-    }
-
-    /// Below each record of the leader, or only below the last one if the numbers are too wide.
-    private void offsets(LogDrawing drawn, Box line) {
-        OffsetWindow window = drawn.track().window();
-        ReplicaView log = drawn.row().log();
-        long end = Math.min(window.to(), log.logEndOffset());
-        if (end <= window.from() || !scene.explains(Term.OFFSET)) {
-            return;
-        }
-        double widest = drawing.width(grouped(end - 1), TextStyle.MONO);
-        long from = widest + AIR <= window.pitch() ? window.from() : end - 1;
-        List<Box> boxes = new ArrayList<>();
-        for (long offset = from; offset < end; offset++) {
-            String text = grouped(offset);
-            double width = drawing.width(text, TextStyle.MONO);
-            double x = drawn.track().cell(offset).centreX() - width / 2;
-            // The wire to the readers begins behind the last cell.
-            x = Math.max(line.x(), Math.min(x, drawn.track().cell(offset).right() - width));
-            drawing.label(x, line.centreY(), text, TextStyle.MONO, Ink.MUTED, drawn.track().on());
-            boxes.add(new Box(x, line.y(), width, line.height()));
-        }
-        Box all = Box.union(boxes);
-        placer.taken().reserve(all);
-        SignMeaning meaning = offsetsOf(log, Ink.ACCENT);
-        if (scene.isNamed(meaning)) {
-            Box last = drawn.track().cell(end - 1);
-            Box box = all.union(new Box(last.x(), line.y(), last.width(), line.height()));
-            drawing.sign(drawn.row().id("offsets"), "", box, meaning);
-        }
     }
 
     /// An empty place means no replica, so a replica without visible records has an outline.

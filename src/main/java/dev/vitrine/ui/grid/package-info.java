@@ -7,7 +7,7 @@
 /// 2. [GridFrame]: where everything is, at the [ZoomLevel] that fits. `GridLine` folds empty
 ///    partitions, `GroupSpans` lets groups share a column, and a [GridRow] has the lines of a row
 /// 3. [Grid]: draws the columns and rows, with `RowLabels`, `ReplicaCells` in their `RowWindows`,
-///    `GroupColumns` with `LagBars`, and [GridWires]
+///    `RowOffsets`, `GroupColumns` with `LagBars`, and [GridWires]
 /// 4. [GridButton]: what a click asks for
 @NullMarked
 package dev.vitrine.ui.grid;

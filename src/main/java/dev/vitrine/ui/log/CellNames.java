@@ -62,7 +62,14 @@ record CellNames(
         DistinctTexts small = shortener(width - AIR, TextStyle.SMALL, measure);
         Map<RecordRow, String> own = withoutSharedStart(cells, otherKeys, width, measure);
         own.putAll(alike(cells, width, small, measure));
-        own.putAll(numbered(cells, small));
+        // The keys of a topic are cut alike, before one of them touches the edges of its cell.
+        boolean areCut =
+                otherKeys.stream()
+                        .anyMatch(key ->
+                                NUMBERED.matcher(key).matches()
+                                        && measure.width(key, TextStyle.SMALL) + CellLabel.AIR
+                                                > width);
+        own.putAll(numbered(cells, areCut ? otherKeys : List.of(), small));
         Map<RecordRow, String> lines = new LinkedHashMap<>(own);
         lines.putAll(names(records, Name::ofLine, small));
         if (!isTall) {
@@ -137,7 +144,8 @@ record CellNames(
 
     /// The records of a lesson whose name is too long and ends in a number, such as `acct-1013`.
     /// The number tells more than the beginning, also where a row has only one such name.
-    private static Map<RecordRow, String> numbered(List<Cell> cells, DistinctTexts shortener) {
+    private static Map<RecordRow, String> numbered(
+            List<Cell> cells, List<String> cutKeys, DistinctTexts shortener) {
         Map<RecordRow, String> names = new LinkedHashMap<>();
         Map<String, String> wholes = new HashMap<>();
         for (Cell cell : cells) {
@@ -145,7 +153,7 @@ record CellNames(
             Matcher number = NUMBERED.matcher(cell.text());
             if (record == null
                     || record.id() == null
-                    || shortener.fits(cell.text())
+                    || (shortener.fits(cell.text()) && !cutKeys.contains(cell.text()))
                     || !number.matches()) {
                 continue;
             }

@@ -4,7 +4,9 @@ import dev.vitrine.projection.snapshot.Snapshot.Range;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.RecordHighlight;
 import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.log.LogRow.Run;
+import dev.vitrine.ui.model.TransactionPart;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 
@@ -32,18 +34,25 @@ public record LogDrawing(LogRow row, LogTrack track) {
 
     private static final double DROP = 5;
     private static final double FRAME = 1.5;
+    private static final double TAB_SHARE = 0.2;
 
     /// @param wanted records that the user asked to see
     public void draw(RecordHighlight wanted) {
-        draw(wanted, 0, List.of());
+        draw(wanted, 0, List.of(), 0);
     }
 
     /// @param valueWidth of the widest value in other rows, so that all rows show values or none
     /// @param otherKeys those that other rows of the topic may have, so that all are cut alike
-    public void draw(RecordHighlight wanted, double valueWidth, List<String> otherKeys) {
+    /// @param tab the width that the offset takes at the left of a named cell; 0 for none
+    public void draw(
+            RecordHighlight wanted, double valueWidth, List<String> otherKeys, double tab) {
         boolean isNamed = track.window().detail() == Detail.NAMED;
         if (isNamed) {
-            eachCell(NamedCells.of(row, track, valueWidth, otherKeys)::draw);
+            NamedCells cells =
+                    NamedCells.of(
+                            row, track, track.window().cellWidth() - tab, valueWidth, otherKeys);
+            eachCell((cell, box) ->
+                    cells.draw(cell, tab == 0 || cell.ghost() != null ? box : tab(cell, box, tab)));
         } else {
             row.runs(track.window()).forEach(this::draw);
         }
@@ -59,10 +68,34 @@ public record LogDrawing(LogRow row, LogTrack track) {
         row.marks().forEach(this::mark);
     }
 
+    /// @return the rest of the cell
+    private Box tab(Cell cell, Box box, double width) {
+        Tint fill = Tint.mix(Ink.hue(cell.hue()), TAB_SHARE, track.on());
+        boolean isFilled =
+                cell.state() == RecordState.COMMITTED && cell.part() == TransactionPart.NONE;
+        Box plate =
+                new Box(
+                        box.x(),
+                        box.y(),
+                        width + (isFilled ? 2 * NamedCells.RADIUS : 0),
+                        box.height());
+        track.drawing()
+                .add(new Shape.Plate(plate, NamedCells.RADIUS, fill, null, 0, Shape.Dash.SOLID));
+        track.drawing()
+                .labelCentred(
+                        box.x() + width / 2 + 1,
+                        box.centreY(),
+                        Long.toString(cell.offset()),
+                        TextStyle.MONO,
+                        Tint.of(Ink.TEXT),
+                        fill);
+        return new Box(box.x() + width, box.y(), box.width() - width, box.height());
+    }
+
     /// Draws one cell as the logs in a window have it, for a legend.
     public static void sample(LogTrack track, Cell cell) {
         if (track.window().detail() == Detail.NAMED) {
-            new NamedCells(track, ReplicaRole.LEADER, Map.of(), CellNames.NONE, false, false)
+            new NamedCells(track, ReplicaRole.LEADER, Map.of(), CellNames.NONE, false, false, "")
                     .draw(cell, track.box());
         } else {
             new SmallCells(track, ReplicaRole.LEADER).draw(cell, track.box(), 1, 1);

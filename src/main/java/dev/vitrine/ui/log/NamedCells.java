@@ -10,6 +10,7 @@ import dev.vitrine.ui.theme.Tint;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
@@ -21,13 +22,15 @@ import java.util.Map;
 /// @param outOfDate the offsets whose cells are grey, with the room for words at their foot
 /// @param showsValues whether cells have a second line, with the value below the key
 /// @param isByEpoch whether a hue stands for a leader epoch. Truncated records then keep theirs
+/// @param widest no cell has larger letters than this name; may be empty
 record NamedCells(
         LogTrack track,
         ReplicaRole role,
         Map<Long, Double> outOfDate,
         CellNames names,
         boolean showsValues,
-        boolean isByEpoch) {
+        boolean isByEpoch,
+        String widest) {
     static final double RADIUS = 5;
     private static final double EDGE = 1.5;
     private static final double OFFLINE_SHARE = 0.3;
@@ -39,11 +42,13 @@ record NamedCells(
     private static final double OUT_OF_DATE_SHARE = 0.16;
 
     /// The room for a key and a value.
-    private static final double TWO_LINES = 34;
+    private static final double TWO_LINES = 30;
 
     /// A row shows its values only if they all fit.
-    static NamedCells of(LogRow row, LogTrack track, double valueWidth, List<String> otherKeys) {
-        double width = track.window().cellWidth();
+    ///
+    /// @param width of a cell
+    static NamedCells of(
+            LogRow row, LogTrack track, double width, double valueWidth, List<String> otherKeys) {
         double room = width - CellLabel.AIR;
         boolean isTall = track.box().height() >= TWO_LINES;
         List<Cell> cells = row.cells(track.window());
@@ -56,9 +61,18 @@ record NamedCells(
                                 .filter(cell -> !cell.isTombstone())
                                 .allMatch(cell ->
                                         drawing.width(names.value(cell), TextStyle.BODY) <= room);
+        boolean areWhole = cells.stream().allMatch(cell -> names.line(cell).equals(cell.text()));
+        String widest =
+                (areWhole
+                                ? otherKeys.stream()
+                                : cells.stream().filter(_ -> !otherKeys.isEmpty()).map(names::line))
+                        .max(
+                                Comparator.comparingDouble(
+                                        key -> drawing.width(key, TextStyle.STRONG)))
+                        .orElse("");
         Map<Long, Double> outOfDate = new OutOfDateWords(row, track).heights();
         return new NamedCells(
-                track, row.role(), outOfDate, names, fit, row.hue() == LogRow.BY_EPOCH);
+                track, row.role(), outOfDate, names, fit, row.hue() == LogRow.BY_EPOCH, widest);
     }
 
     private boolean isOutOfDate(Cell cell) {
@@ -112,7 +126,7 @@ record NamedCells(
         }
         double lower = TextStyle.BODY.height();
         Box upper = new Box(box.x(), box.y(), box.width(), box.height() - lower / 2);
-        CellLabel key = CellLabel.of(names.key(cell), upper, drawing::width);
+        CellLabel key = label(names.key(cell), upper);
         double keyY = box.centreY() - lower / 2;
         double valueY = box.centreY() + key.style().height() / 2 + 1;
         drawing.labelCentred(box.centreX(), keyY, key.text(), key.style(), Tint.of(ink), on);
@@ -204,10 +218,18 @@ record NamedCells(
     private void text(Cell cell, Box box, Ink ink, Tint on) {
         if (hasText(cell, box)) {
             DrawingBuilder drawing = track.drawing();
-            CellLabel label = CellLabel.of(names.line(cell), box, drawing::width);
+            CellLabel label = label(names.line(cell), box);
             drawing.labelCentred(
                     box.centreX(), box.centreY(), label.text(), label.style(), Tint.of(ink), on);
         }
+    }
+
+    private CellLabel label(String name, Box box) {
+        CellLabel own = CellLabel.of(name, box, track.drawing()::width);
+        TextStyle style = CellLabel.of(widest, box, track.drawing()::width).style();
+        return style.size() < own.style().size() || style == TextStyle.SMALL
+                ? new CellLabel(own.text(), style)
+                : own;
     }
 
     private static double radius(Box box) {

@@ -4,9 +4,13 @@ import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.event.Event.SentRecord;
 import dev.vitrine.run.RecordRow;
+import dev.vitrine.workload.ledger.RecordId;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// The short text of a record on its cell, and the long one in its tip.
@@ -31,7 +35,7 @@ public final class RecordText {
 
     /// The id with which a producer of the app begins a value. A program that copies the value
     /// keeps it.
-    private static final Pattern COPIED_ID = Pattern.compile("^[\\w.-]++#\\d++ ");
+    private static final Pattern COPIED_ID = Pattern.compile("^([\\w.-]++)#(\\d{1,18}+) ");
 
     /// The characters of a key or a value in a tip. A click shows the rest.
     private static final int TIP_CHARS_MAX = 80;
@@ -154,6 +158,12 @@ public final class RecordText {
     /// looks like that of the original.
     static boolean isCopy(RecordRow row) {
         return row.isFromOutside() && hasKey(row) && COPIED_ID.matcher(row.value()).find();
+    }
+
+    /// The record of the app whose value a program has copied; null for none.
+    public static @Nullable RecordId originalOf(RecordRow row) {
+        Matcher id = COPIED_ID.matcher(row.value());
+        return id.find() ? new RecordId(id.group(1), Long.parseLong(id.group(2))) : null;
     }
 
     /// What a large cell shows below the key; empty for nothing.

@@ -5,6 +5,7 @@ import dev.vitrine.projection.snapshot.Snapshot.Range;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.log.Detail;
 import dev.vitrine.ui.log.LogDrawing;
 import dev.vitrine.ui.log.LogTrack;
@@ -69,7 +70,7 @@ public record LogSite(LogDrawing log, List<Box> names, List<Box> lines, Map<Stri
                                 x,
                                 cells.y(),
                                 x,
-                                cells.bottom() + (hasLineBelow ? 2 * GAP : 0),
+                                cells.bottom() + (hasLineBelow ? 2 * GAP : FRAME),
                                 Detail.NAMED.gap(),
                                 Tint.of(note.meaning().ink())));
         List<Place> places = new ArrayList<>();
@@ -83,7 +84,10 @@ public record LogSite(LogDrawing log, List<Box> names, List<Box> lines, Map<Stri
                             line,
                             track.on()));
         }
-        places.addAll(in(lines, x));
+        // Further away it would seem to mean another place.
+        if (note.isNamed()) {
+            places.addAll(in(lines, x));
+        }
         placer.add(note, places);
     }
 
@@ -110,12 +114,9 @@ public record LogSite(LogDrawing log, List<Box> names, List<Box> lines, Map<Stri
         if (note.look() == Note.Look.FRAME) {
             Tint ink = Tint.of(note.meaning().ink());
             track.drawing()
-                    .add(new Shape.Plate(cells.inset(-1), 6, null, ink, FRAME, Shape.Dash.SOLID));
+                    .add(new Shape.Plate(cells.inset(-2), 7, null, ink, FRAME, Shape.Dash.SOLID));
             // A line of the ground keeps the frame apart from dark cells.
-            track.drawing()
-                    .add(
-                            new Shape.Plate(
-                                    cells.inset(1), 4, null, track.on(), 1.5, Shape.Dash.SOLID));
+            track.drawing().add(new Shape.Plate(cells, 5, null, track.on(), 1.5, Shape.Dash.SOLID));
             if (note.forms().getFirst().isEmpty()) {
                 return;
             }
@@ -125,6 +126,10 @@ public record LogSite(LogDrawing log, List<Box> names, List<Box> lines, Map<Stri
                     && !isValue) {
                 places.addAll(after());
             }
+        }
+        if (groups.isEmpty() && note.meaning().sign() == Sign.FAILURE) {
+            // The committed offset before the record needs the line at its left.
+            places.add(new Place(lines.getFirst(), cells.x() + GAP + 1, track.on()));
         }
         Box own = groups.get(group);
         if (own != null && note.meaning().sign() == Sign.MISSED) {
@@ -143,6 +148,19 @@ public record LogSite(LogDrawing log, List<Box> names, List<Box> lines, Map<Stri
             places.addAll(after());
         }
         placer.add(note, places, cells);
+        String longest = note.forms().getFirst();
+        if (note.meaning().sign() == Sign.LAG
+                && note.look() == Note.Look.BRACKET
+                && !longest.equals(note.forms().getLast())
+                && !Placer.fits(
+                        note.look(), track.drawing().width(longest, note.look().style()), cells)) {
+            // The bracket has only the lag, so its computation stands after it.
+            SignMeaning words =
+                    new SignMeaning(Sign.NOTE, note.meaning().about(), null, note.meaning().ink());
+            add(
+                    placer,
+                    Note.of("sum-" + note.id(), Note.Look.STRONG, words, longest).after(offsets));
+        }
     }
 
     private void truncated(Placer placer, Note note, Range offsets) {

@@ -39,10 +39,18 @@ public record Note(
         /// A filled pill, and a frame around its records.
         FRAME,
         /// Words in a bracket along its records.
-        BRACKET;
+        BRACKET,
+        /// A bracket that points to the newer records.
+        ARROW,
+        /// A bracket that points to the older records.
+        ARROW_BACK;
+
+        boolean isBracket() {
+            return this == BRACKET || this == ARROW || this == ARROW_BACK;
+        }
 
         boolean isPill() {
-            return this != QUIET && this != STRONG && this != BRACKET;
+            return this != QUIET && this != STRONG && !isBracket();
         }
 
         TextStyle style() {

@@ -28,8 +28,6 @@ public final class Placer {
     /// Between a note and its neighbours in a line.
     private static final double GAP = 6;
 
-    private static final double HOOK = 5;
-
     /// Only the shortest form of a note may reach further beyond its line.
     private static final double BEYOND_WIDTH_MAX = 130;
 
@@ -172,50 +170,26 @@ public final class Placer {
 
     private void draw(Note note, List<Place> places, @Nullable Box cells) {
         Look look = note.look();
-        boolean isStretched = look == Look.BAR || look == Look.BRACKET;
         for (String text : note.forms().stream().filter(form -> !form.isEmpty()).toList()) {
             double width =
                     look.isPill()
                             ? drawing.pillWidth(text)
                             : Math.ceil(drawing.width(text, look.style()));
-            if (cells != null && isStretched) {
-                // Only the shortest form may be much wider than its records.
-                if (width > cells.width() + (look == Look.BAR ? 3 : -2) * GAP
-                        && !text.equals(note.forms().getLast())) {
-                    continue;
-                }
-                // In a full line a bracket ends just before its neighbour or a wire.
-                double own = width;
-                double full = Math.max(own, cells.width());
-                boolean isFree =
-                        look == Look.BAR
-                                || places.stream()
-                                        .anyMatch(place ->
-                                                find(place, full, look.style().height())
-                                                        .isPresent());
-                width = isFree ? full : Math.max(own, cells.width() - 2 * GAP);
+            boolean isStretched = cells != null && (look == Look.BAR || look.isBracket());
+            // Only the shortest form may be much wider than its records.
+            if (cells != null
+                    && isStretched
+                    && !fits(look, width, cells)
+                    && !text.equals(note.forms().getLast())) {
+                continue;
             }
-            for (Place place : places) {
-                Optional<Box> free =
-                        find(
-                                place,
-                                width,
-                                look.isPill() ? DrawingBuilder.PILL_HEIGHT : look.style().height());
-                if (free.isPresent()) {
-                    paint(note, text, free.get(), place.on(), cells);
-                    written.add(note.forms());
-                    boolean withCells =
-                            look != Look.BAR
-                                    && !(note.at() instanceof Anchor.Cells
-                                            && look == Look.FILLED_PILL);
-                    drawing.add(
-                            note.element(
-                                    text,
-                                    cells != null && withCells
-                                            ? free.get().union(cells)
-                                            : free.get()));
-                    return;
-                }
+            double full = cells != null && isStretched ? Math.max(width, cells.width()) : width;
+            // In a full line a bracket needs room only for its words.
+            if (write(note, text, full, places, cells)
+                    || (cells != null
+                            && look.isBracket()
+                            && write(note, text, width, along(cells, places), cells))) {
+                return;
             }
         }
         if (cells != null && (look == Look.FRAME || !(note.at() instanceof Anchor.Cells))) {
@@ -224,6 +198,51 @@ public final class Placer {
         } else if (note.isNamed()) {
             left.add(new Left(note, places, cells));
         }
+    }
+
+    /// Whether words suit a bar or a bracket along some cells.
+    static boolean fits(Look look, double width, Box cells) {
+        return Math.ceil(width)
+                <= cells.width() + (look == Look.BAR ? 3 : look == Look.BRACKET ? -2 : -6) * GAP;
+    }
+
+    private static List<Place> along(Box cells, List<Place> places) {
+        return places.stream()
+                .map(place ->
+                        new Place(
+                                new Box(
+                                        cells.x(),
+                                        place.line().y(),
+                                        cells.width(),
+                                        place.line().height()),
+                                cells.centreX(),
+                                0.5,
+                                false,
+                                place.on()))
+                .toList();
+    }
+
+    /// @return whether one of the places had room
+    private boolean write(
+            Note note, String text, double width, List<Place> places, @Nullable Box cells) {
+        Look look = note.look();
+        double height = look.isPill() ? DrawingBuilder.PILL_HEIGHT : look.style().height();
+        for (Place place : places) {
+            Optional<Box> free = find(place, width, height);
+            if (free.isPresent()) {
+                Box box = paint(note, text, free.get(), place.on(), cells);
+                written.add(note.forms());
+                // Frames around the lags of low rows would overlap.
+                boolean withCells =
+                        look != Look.BAR
+                                && note.meaning().sign() != Sign.LAG
+                                && !(note.at() instanceof Anchor.Cells && look == Look.FILLED_PILL);
+                drawing.add(
+                        note.element(text, cells != null && withCells ? box.union(cells) : box));
+                return true;
+            }
+        }
+        return false;
     }
 
     /// The free box in a line that is nearest to the wanted one. A low line makes it lower.
@@ -258,7 +277,8 @@ public final class Placer {
                 .findFirst();
     }
 
-    private void paint(Note note, String text, Box box, Tint on, @Nullable Box cells) {
+    /// @return all that it has drawn
+    private Box paint(Note note, String text, Box box, Tint on, @Nullable Box cells) {
         Look look = note.look();
         Tint ink = Tint.of(note.meaning().ink());
         if (look.isPill()) {
@@ -272,40 +292,16 @@ public final class Placer {
                     look.style(),
                     look == Look.PILL ? ink : card,
                     fill);
-            return;
+            return box;
         }
         drawing.labelCentred(box.centreX(), box.centreY(), text, look.style(), ink, on);
-        taken.reserve(box);
-        if (look == Look.BRACKET && cells != null) {
-            double half = drawing.width(text, look.style()) / 2 + HOOK;
-            if (box.width() / 2 - half < 2 * HOOK && box.y() > cells.y()) {
-                // Without room beside the words, the bracket lies above them.
-                double left = cells.x() + 2;
-                double right = cells.right() - 2;
-                double top = box.y() + 1;
-                drawing.add(
-                        new Shape.Path(
-                                List.of(left, left, right, right),
-                                List.of(top - HOOK, top, top, top - HOOK),
-                                1.5,
-                                ink,
-                                Shape.Dash.SOLID));
-                return;
-            }
-            double y = Math.rint(box.centreY());
-            double tip = y + (box.y() > cells.y() ? -HOOK : HOOK);
-            for (int side : new int[] {-1, 1}) {
-                double end = box.centreX() + side * (box.width() / 2 - 2);
-                if (box.width() / 2 - 2 > half) {
-                    drawing.add(
-                            new Shape.Path(
-                                    List.of(end, end, box.centreX() + side * half),
-                                    List.of(tip, y, y),
-                                    1.5,
-                                    ink,
-                                    Shape.Dash.SOLID));
-                }
-            }
+        if (!look.isBracket() || cells == null) {
+            taken.reserve(box);
+            return box;
         }
+        double width = drawing.width(text, look.style());
+        Box words = new Box(box.centreX() - width / 2, box.y(), width, box.height());
+        taken.reserve(words);
+        return new Bracket(drawing, taken, note, words, cells).draw();
     }
 }

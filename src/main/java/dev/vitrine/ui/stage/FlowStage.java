@@ -69,7 +69,7 @@ record FlowStage(StageContent content) implements Arrangement {
 
                     @Override
                     public long expected(String topic) {
-                        return content.outlook().records().getOrDefault(topic, 0L);
+                        return content.outlook().logs().records().getOrDefault(topic, 0L);
                     }
 
                     @Override

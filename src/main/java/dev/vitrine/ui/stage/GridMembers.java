@@ -4,6 +4,7 @@ import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Snapshot.Consumed;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.DrawingBuilder;
@@ -40,6 +41,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -73,7 +75,8 @@ record GridMembers(
         new Countdowns(content)
                 .of(client)
                 .map(Countdown::note)
-                .filter(it -> it.isNamed() || !content.isFocused())
+                .filter(it ->
+                        it.isNamed() || !content.isFocused() || content.implies(Sign.COUNTDOWN))
                 .ifPresent(own::add);
         if (view != null && Readings.PROCESSING_EXCEPTION.equals(view.exception())) {
             Stream.of(
@@ -132,7 +135,10 @@ record GridMembers(
             }
         }
         if (content.options().showsInternals()) {
-            own.addAll(internals(client, state));
+            own.addAll(internals(client));
+        }
+        if (content.options().showsInternals() || isSubjectOfResult(client)) {
+            hasRead(client, state).ifPresent(own::add);
         }
         String tip = say("client id %s", client.name());
         return new Member(
@@ -168,7 +174,7 @@ record GridMembers(
     }
 
     /// What free play says about a consumer where its card has room.
-    private List<Note> internals(StageClient client, @Nullable ClientState state) {
+    private List<Note> internals(StageClient client) {
         Subject subject = new Subject.OfClient(client.name());
         List<Note> all = new ArrayList<>();
         StaleBadge stale = StaleBadge.of(content.snapshot(), client.name(), content.nowMs());
@@ -186,19 +192,32 @@ record GridMembers(
                                         Look.PILL,
                                         SignMeaning.of(Sign.THROTTLED, badge.ink(), subject),
                                         badge.text())));
-        SignMeaning quiet = SignMeaning.of(Sign.NOTE, Ink.MUTED, subject);
-        // A bare number would read as a lag.
-        new ConsumerSummary(content, client, state)
+        return all;
+    }
+
+    /// Whether the explanation refers to a consumer itself, and it has read something.
+    private boolean isSubjectOfResult(StageClient consumer) {
+        ClientView view = consumer.view();
+        Consumed totals = view == null || !view.isHere() ? null : view.consumed();
+        Subject client = new Subject.OfClient(consumer.name());
+        return totals != null
+                && totals.consumed() > 0
+                && content.options().references().stream()
+                        .anyMatch(each ->
+                                each.isResult()
+                                        && each.sign() == null
+                                        && each.subjects().contains(client));
+    }
+
+    /// Only in words, because a bare number would read as a lag.
+    private Optional<Note> hasRead(StageClient client, @Nullable ClientState state) {
+        SignMeaning quiet =
+                SignMeaning.of(Sign.NOTE, Ink.MUTED, new Subject.OfClient(client.name()));
+        return new ConsumerSummary(content, client, state)
                 .asides(ClientDetail.SHORT).stream()
                         .findFirst()
-                        .ifPresent(text ->
-                                all.add(
-                                        content.note(
-                                                "has-read-" + client.name(),
-                                                Look.QUIET,
-                                                quiet,
-                                                text)));
-        return all;
+                        .map(text ->
+                                content.note("has-read-" + client.name(), Look.QUIET, quiet, text));
     }
 
     Member outline(ConsumerPlan plan) {

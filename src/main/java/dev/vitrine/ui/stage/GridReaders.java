@@ -257,6 +257,7 @@ record GridReaders(
                                 null,
                                 null,
                                 readings().unowned(subject, id, ""),
+                                List.of(),
                                 List.of()));
             }
         }

@@ -15,15 +15,19 @@ import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.grid.Readers.Member;
 import dev.vitrine.ui.grid.Readers.Reading;
+import dev.vitrine.ui.log.Cell;
+import dev.vitrine.ui.log.LogRow;
+import dev.vitrine.ui.log.OffsetWindow;
+import dev.vitrine.ui.log.ReplicaRole;
 import dev.vitrine.ui.sign.Note;
 import dev.vitrine.ui.sign.Note.Look;
 import dev.vitrine.ui.stage.client.GroupHead;
 import dev.vitrine.ui.stage.content.ClientColours;
 import dev.vitrine.ui.stage.content.GroupReaders;
+import dev.vitrine.ui.stage.content.Reader;
 import dev.vitrine.ui.stage.content.Readings;
 import dev.vitrine.ui.stage.content.RecordContents;
 import dev.vitrine.ui.stage.content.StageContent;
-import dev.vitrine.ui.stage.content.Traces;
 import dev.vitrine.ui.stage.part.Tooltips;
 import dev.vitrine.ui.stage.rule.Continuation;
 import dev.vitrine.ui.theme.Ink;
@@ -84,7 +88,7 @@ record GridReadings(StageContent content, RecordContents contents) {
                             .withTip(lag == null ? "" : Tooltips.of(lag));
         }
         List<Note> others =
-                new ArrayList<>(group == null ? List.of() : progress(group, id, about, at));
+                new ArrayList<>(group == null ? List.of() : progress(group, partition, about, at));
         // Where an earlier reader continued would look like the answer of the next one.
         others.removeIf(note ->
                 note.meaning().sign() == Sign.CONTINUED && (owner == null || !owner.isHere()));
@@ -95,8 +99,7 @@ record GridReadings(StageContent content, RecordContents contents) {
                             Look.FILLED_PILL,
                             SignMeaning.of(Sign.NOTE, Ink.ACCENT, about.getFirst()),
                             say("taken from %s", content.nameOf(formerOwner)),
-                            say("took over"),
-                            say("new")));
+                            say("took over")));
         }
         return new Reading(
                 owner,
@@ -104,7 +107,10 @@ record GridReadings(StageContent content, RecordContents contents) {
                 knowsCommits ? committed : null,
                 knowsCommits || content.options().explains(Term.LAG) ? waiting : null,
                 unowned(readers.getFirst(), id, at),
-                others);
+                others,
+                others.stream()
+                        .filter(note -> group == null || !isInLog(note, group, id))
+                        .toList());
     }
 
     private Note waiting(PartitionView partition, Lag lag, SignMeaning meaning, String at) {
@@ -139,12 +145,15 @@ record GridReadings(StageContent content, RecordContents contents) {
 
     /// What the texts ask about how far a group has come.
     private List<Note> progress(
-            GroupView group, TopicPartition id, List<Subject> about, String at) {
-        if (!content.names(Sign.CONTINUED, Sign.POSITION, Sign.READ, Sign.RESET)) {
+            GroupView group, PartitionView partition, List<Subject> about, String at) {
+        if (!content.names(Sign.CONTINUED, Sign.POSITION, Sign.READ, Sign.RESET)
+                && !content.implies(Sign.CONTINUED)) {
             return List.of();
         }
+        TopicPartition id = partition.id();
         Readings readings =
-                new Readings(new GroupReaders(content, contents).of(group, id), List.of());
+                new Readings(
+                        new GroupReaders(content, contents).of(group, id), newestCells(partition));
         Ink ink = ClientColours.ink(group);
         List<Note> all =
                 new ArrayList<>(
@@ -186,17 +195,59 @@ record GridReadings(StageContent content, RecordContents contents) {
                             "✓ " + say("%s read here", grouped(read)),
                             "✓"));
         }
-        return all.stream().filter(Note::isNamed).toList();
+        return all.stream()
+                .filter(note ->
+                        note.isNamed()
+                                || (note.meaning().sign() == Sign.CONTINUED
+                                        && content.implies(Sign.CONTINUED)))
+                .toList();
+    }
+
+    /// A new member may have begun at a record that it could not process.
+    private List<Cell> newestCells(PartitionView partition) {
+        ReplicaView log = partition.log(partition.leader());
+        if (log == null) {
+            return List.of();
+        }
+        long from =
+                Math.max(
+                        log.logStartOffset(), log.logEndOffset() - StageScene.SEARCHED_RECORDS_MAX);
+        return new LogRow(
+                        log,
+                        ReplicaRole.LEADER,
+                        LogRow.NEVER,
+                        LogRow.NEVER,
+                        0,
+                        List.of(),
+                        List.of(),
+                        contents)
+                .cells(new OffsetWindow(0, 1, from, StageScene.SEARCHED_RECORDS_MAX));
+    }
+
+    /// Whether the brokers' shared column has the same sign at the records.
+    private boolean isInLog(Note note, GroupView group, TopicPartition id) {
+        List<GroupView> ofStep =
+                content.readingGroups().shown(id).stream()
+                        .filter(each -> !content.isBesideThePoint(each, id))
+                        .toList();
+        if (!content.joinsBrokers() || group.isShared() || !ofStep.equals(List.of(group))) {
+            return false;
+        }
+        Reader reader = new GroupReaders(content, contents).of(group, id);
+        Sign sign = note.meaning().sign();
+        return sign == Sign.CONTINUED
+                || (sign == Sign.RESET
+                        && group.past().resets().rewinds().stream()
+                                .anyMatch(each ->
+                                        each.id().equals(id) && reader.committed() < each.from()))
+                || (sign == Sign.READ
+                        && reader.reads().stream().map(Read::offset).distinct().count()
+                                == reader.reads().size());
     }
 
     private List<Note> continued(
             Readings readings, TopicPartition id, SignMeaning meaning, String at) {
-        Readings.Break last = readings.lastBreak();
-        // An earlier takeover would look as if the member had gone back.
-        if (last == null
-                || (last.changesMember()
-                        && Traces.hasStayed(readings.reader().group(), id)
-                        && !content.names(new Subject.OfPartition(id.topic(), id.partition())))) {
+        if (Continuation.isOld(readings, id, content)) {
             return List.of();
         }
         return Stream.ofNullable(Continuation.of(readings, id, false, content))

@@ -187,7 +187,12 @@ final class GridStage implements Arrangement {
                         Math.floor(width - 2 * StageGeometry.PADDING),
                         band);
         double x = producers.right() + (hasProducers ? WIRE_GAP : 0);
-        Box area = new Box(x, top, Math.floor(width - margin - x), body);
+        Box area =
+                new Box(
+                        x,
+                        top,
+                        Math.floor(width - margin - x),
+                        body + (hasLineInFoot() ? LAST_LINE - BUTTON_GAP : 0));
         frame = GridFrame.of(scene, area, view.level, view.first, view.wanted, measure);
         wires = new GridWires(scene, frame, List.of());
     }
@@ -269,6 +274,11 @@ final class GridStage implements Arrangement {
         }
         double height = producers.bottom() + LAST_LINE;
         return layers.finish(this, input.width(), height, highlight, scene.contents());
+    }
+
+    /// The brokers' shared column is empty below its rows, so the last line lies there.
+    private boolean hasLineInFoot() {
+        return content.joinsBrokers() && !content.isNarrow();
     }
 
     private boolean hasProducers() {
@@ -358,7 +368,7 @@ final class GridStage implements Arrangement {
 
     private void lastLine(DrawingBuilder drawing, Palette palette) {
         Box brokers = frame.allBrokers();
-        Box line = new Box(brokers.x(), producers.bottom(), brokers.width(), LAST_LINE);
+        Box line = new Box(brokers.x(), noteLine().y(), brokers.width(), LAST_LINE);
         // The window has its zoom in the corner at the right.
         double end = readersLine().right() - ZOOM_WIDTH - MORE_WIDTH;
         double right = Math.min(end, line.right() + MORE_WIDTH);
@@ -396,7 +406,17 @@ final class GridStage implements Arrangement {
     }
 
     private Box readersLine() {
-        return new Box(frame.readers().x(), producers.bottom(), frame.readers().width(), LAST_LINE);
+        return hasLineInFoot()
+                ? new Box(
+                        frame.allBrokers().right() - MORE_WIDTH,
+                        noteLine().y(),
+                        MORE_WIDTH,
+                        LAST_LINE)
+                : new Box(
+                        frame.readers().x(),
+                        producers.bottom(),
+                        frame.readers().width(),
+                        LAST_LINE);
     }
 
     /// @return the right end
@@ -462,7 +482,8 @@ final class GridStage implements Arrangement {
     @Override
     public Box noteLine() {
         double width = frame.allBrokers().x() - producers.x() - BUTTON_GAP;
-        return new Box(producers.x(), producers.bottom(), width, LAST_LINE);
+        double y = producers.bottom() - (hasLineInFoot() ? BUTTON_GAP + 2 : 0);
+        return new Box(producers.x(), y, width, LAST_LINE);
     }
 
     @Override

@@ -52,13 +52,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// What the grid shows of the stage's content.
 final class StageScene implements GridScene {
 
     /// How far back a row scrolls to a sign.
-    private static final int SEARCHED_RECORDS_MAX = 40;
+    static final int SEARCHED_RECORDS_MAX = 40;
 
     private final Map<TopicPartition, Optional<Range>> newestSigns = new HashMap<>();
     private final StageContent content;
@@ -128,7 +129,7 @@ final class StageScene implements GridScene {
     @Override
     public int topicsAhead() {
         long coming =
-                content.outlook().partitions().entrySet().stream()
+                content.outlook().logs().partitions().entrySet().stream()
                         .filter(each ->
                                 each.getValue() > 0
                                         && content.snapshot().topic(each.getKey()) == null)
@@ -166,17 +167,14 @@ final class StageScene implements GridScene {
 
     @Override
     public List<String> keys(String topic) {
-        return content.outlook().producers().stream()
-                .filter(plan -> plan.topic().equals(topic))
-                .flatMap(plan -> plan.keys().stream())
-                .toList();
+        return List.copyOf(content.outlook().logs().keys().getOrDefault(topic, Set.of()));
     }
 
     @Override
     public double valueWidth() {
-        return content.outlook().producers().stream()
-                .filter(plan -> content.isShown(plan.topic()))
-                .flatMap(plan -> plan.values().stream())
+        return content.outlook().logs().values().entrySet().stream()
+                .filter(each -> content.isShown(each.getKey()))
+                .flatMap(each -> each.getValue().stream())
                 .mapToDouble(value -> measure.width(value, TextStyle.BODY))
                 .max()
                 .orElse(0);
@@ -190,7 +188,8 @@ final class StageScene implements GridScene {
     @Override
     public long expectedRecords() {
         return content.topics().stream()
-                .mapToLong(topic -> content.outlook().records().getOrDefault(topic.name(), 0L))
+                .mapToLong(
+                        topic -> content.outlook().logs().records().getOrDefault(topic.name(), 0L))
                 .max()
                 .orElse(0);
     }

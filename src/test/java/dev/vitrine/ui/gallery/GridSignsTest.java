@@ -3,12 +3,9 @@ package dev.vitrine.ui.gallery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.event.Event;
-import dev.vitrine.event.TopicPartition;
 import dev.vitrine.lesson.Action;
-import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Sign;
-import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.ViewDirective.Target;
 import dev.vitrine.projection.snapshot.Snapshot.Range;
 import dev.vitrine.projection.snapshot.Subject;
@@ -17,91 +14,22 @@ import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.stage.StageLayout;
-import dev.vitrine.ui.stage.content.ExpectedClients;
 import dev.vitrine.ui.stage.content.NamedElements;
-import dev.vitrine.ui.stage.content.Outlook;
-import dev.vitrine.ui.stage.content.StageOptions;
-import dev.vitrine.ui.stage.content.StepNeeds;
 import dev.vitrine.ui.still.StageMeasure;
 
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import java.util.ArrayList;
 import java.util.Collections;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// The grid in a lesson: three partitions on three brokers, and two cooks.
-class GridSignsTest {
-
-    private final ClusterScript script = new ClusterScript();
-    private final List<Reference> references = new ArrayList<>();
-    private final List<Action> turn = new ArrayList<>();
-    private final List<Action> actions = new ArrayList<>();
-    private final CannedRecords records = new CannedRecords();
-    private @Nullable StepNeeds needs;
-    private double width = 1_150;
-    private double height = 440;
-
-    GridSignsTest() {
-        script.nodes(3);
-        script.controller(1, 1);
-        script.topic("orders", List.of(List.of(1, 2, 3), List.of(2, 3, 1), List.of(3, 1, 2)));
-        script.producer("shop", "orders", Map.of("acks", "all"));
-        script.consumer("ann", "orders", "kitchen");
-        script.consumer("ben", "orders", "kitchen");
-        kitchen(
-                ClusterScript.member("ann", "orders", 0, 1),
-                ClusterScript.member("ben", "orders", 2));
-        for (int number = 0; number < 3; number++) {
-            script.grow("orders", number, 10);
-            script.commit("kitchen", new TopicPartition("orders", number), 10 - 2 * number);
-        }
-    }
-
-    private void kitchen(Event.GroupMember... members) {
-        script.group(1, "kitchen", "classic", "Stable", 1, "range", List.of(members));
-    }
-
-    private Reference refer(Sign sign, @Nullable Range offsets, Subject... things) {
-        List<Target> targets = Stream.of(things).<Target>map(Target.OfThing::new).toList();
-        references.add(new Reference("", "it", "", true, sign.word(), sign, targets, offsets));
-        return references.getLast();
-    }
-
-    /// Also checks that nothing overlaps.
-    private Drawing draw() {
-        StageLayout stage = new StageLayout();
-        stage.setContents(records);
-        stage.setNeeds(needs);
-        stage.setNarrow(width < 960);
-        stage.setOptions(
-                new StageOptions(true, EnumSet.allOf(Term.class), turn, actions, references, null));
-        Drawing drawing =
-                Canned.draw(
-                        stage,
-                        Exhibit.of(() -> stage, "", "", script, null, width, height),
-                        width,
-                        height);
-        assertThat(new StageMeasure(drawing).faults()).isEmpty();
-        return drawing;
-    }
-
-    private DrawnElement element(String id) {
-        return Objects.requireNonNull(draw().element(id), id);
-    }
-
-    private boolean covers(String member, String id) {
-        return element("client-" + member).bounds().contains(element(id).bounds());
-    }
+/// The signs of the grid in a lesson.
+class GridSignsTest extends GridLesson {
 
     @Test
     void aMemberCoversItsRowsWithTheirCommitsAndLags() {
@@ -311,83 +239,11 @@ class GridSignsTest {
     void recordsThatATextPicksHaveAFrame() {
         Box cell = element("cell-orders-1@2-8").bounds();
         Predicate<Shape> isFrame =
-                shape -> shape instanceof Shape.Plate plate && plate.box().equals(cell.inset(-1));
+                shape -> shape instanceof Shape.Plate plate && plate.box().equals(cell.inset(-2));
         assertThat(draw().shapes()).noneMatch(isFrame);
 
         refer(Sign.RECORDS, new Range(8, 9), new Subject.OfPartition("orders", 1));
         assertThat(draw().shapes()).anyMatch(isFrame);
-    }
-
-    private void playChapterWithoutBrokers() {
-        Outlook outlook =
-                new Outlook(
-                        Lesson.Picture.AUTO,
-                        references,
-                        Set.of(),
-                        Map.of(),
-                        Map.of(),
-                        List.of(),
-                        List.of(),
-                        ExpectedClients.NONE,
-                        false,
-                        false,
-                        false,
-                        false,
-                        0);
-        needs = new StepNeeds(List.of(), Set.of(), Set.of(), true, false, "", outlook);
-    }
-
-    @Test
-    void followersGiveWayToTheRecordsUntilABrokerDies() {
-        refer(Sign.LAG, null, new Subject.OfGroup("kitchen"));
-        playChapterWithoutBrokers();
-
-        assertThat(draw().element("replica-orders-2@1")).isNull();
-        assertThat(element("cell-orders-2@3-0").bounds().x())
-                .isEqualTo(element("cell-orders-0@1-0").bounds().x());
-        assertThat(element("waiting-kitchen-orders-2@3-6").text()).isEqualTo("lag 4");
-
-        script.end(2, Event.Ending.KILLED);
-
-        assertThat(draw().element("replica-orders-2@1")).isNotNull();
-    }
-
-    @Test
-    void theSharedColumnShowsWhereACommitIsInTheLog() {
-        refer(Sign.COMMITTED, null, new Subject.OfGroup("kitchen"));
-        playChapterWithoutBrokers();
-
-        DrawnElement mark = element("committed-here-kitchen-orders-2@3");
-        assertThat(mark.text()).isEqualTo("committed 6");
-        assertThat(element("cell-orders-2@3-6").bounds().x())
-                .isBetween(mark.bounds().x(), mark.bounds().right());
-    }
-
-    @Test
-    void lowRowsOfTheSharedColumnHaveOffsetsAboveTheirRecords() {
-        height = 300;
-        refer(Sign.OFFSETS, null, new Subject.OfPartition("orders", 2));
-        refer(Sign.POSITION, null, new Subject.OfGroup("nobody"));
-        playChapterWithoutBrokers();
-
-        Box cell = element("cell-orders-2@3-6").bounds();
-        assertThat(draw().labels())
-                .anyMatch(label ->
-                        label.text().equals("6")
-                                && Math.abs(label.box().centreX() - cell.centreX()) < 2
-                                && label.box().bottom() <= cell.y());
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {390, 480, 950})
-    void brokersShareAColumnOnANarrowStageToo(int narrow) {
-        width = narrow;
-        height = 560;
-        refer(Sign.LAG, null, new Subject.OfGroup("kitchen"));
-        playChapterWithoutBrokers();
-
-        assertThat(draw().labels()).extracting(Shape.Label::text).contains("3 brokers");
-        assertThat(covers("ben", "lag-orders-2-kitchen")).isTrue();
     }
 
     @Test
@@ -470,6 +326,15 @@ class GridSignsTest {
         assertThat(NamedElements.of(continued, draw().elements()).elements())
                 .extracting(DrawnElement::id)
                 .containsExactly("continued-orders-2-kitchen");
+    }
+
+    @Test
+    void aMemberContinuesAtTheRecordThatItCannotProcess() {
+        script.consumer("ann", "orders", "kitchen", Map.of("failsOn", "soup"));
+        records.reads("kitchen", "ben", 0, 4).reads("kitchen", "ann", 5, 10);
+        refer(Sign.CONTINUED, null, new Subject.OfPartition("orders", 0));
+
+        assertThat(element("continued-orders-0-kitchen").text()).endsWith("at 4");
     }
 
     @Test

@@ -245,7 +245,7 @@ final class StepLayoutTest {
                                 true,
                                 "Look at the orders.  ",
                                 needs.outlook()));
-        assertThat(needs.outlook().records()).isEqualTo(Map.of("bills", 1L));
+        assertThat(needs.outlook().logs().records()).isEqualTo(Map.of("bills", 1L));
         assertThat(needs.outlook().references()).hasSize(3);
         StepNeeds last = StepNeeds.of(lesson, 1, 0);
         assertThat(last)

@@ -97,7 +97,7 @@ public record ClientSummary(
                     parts.add(CardPart.Line.firstThatFits(drawing, held, Ink.TEXT, width));
                 }
             }
-            parts.addAll(new CommitRule(drawing, options, client, width).parts());
+            parts.addAll(new CommitRule(drawing, content, client, width).parts());
             new Countdowns(content)
                     .of(client)
                     .filter(its -> its.isNamed() || detail.compareTo(ClientDetail.SHORT) <= 0)

@@ -11,7 +11,7 @@ import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.stage.content.ClientColours;
 import dev.vitrine.ui.stage.content.StageClient;
-import dev.vitrine.ui.stage.content.StageOptions;
+import dev.vitrine.ui.stage.content.StageContent;
 import dev.vitrine.ui.stage.part.CardNote;
 import dev.vitrine.ui.stage.part.CardPart;
 import dev.vitrine.ui.theme.Ink;
@@ -24,7 +24,7 @@ import java.util.List;
 ///
 /// @param width of the note
 record CommitRule(
-        DrawingBuilder drawing, StageOptions options, StageClient consumer, double width) {
+        DrawingBuilder drawing, StageContent content, StageClient consumer, double width) {
     List<CardPart> parts() {
         ClientView view = consumer.view();
         SignMeaning meaning =
@@ -33,7 +33,7 @@ record CommitRule(
                         ClientColours.ink(consumer),
                         new Subject.OfClient(consumer.name()),
                         new Subject.OfGroup(consumer.groupName()));
-        if (view == null || !options.refersTo(meaning)) {
+        if (view == null || !content.options().refersTo(meaning)) {
             return List.of();
         }
         String words = words(view);
@@ -47,13 +47,13 @@ record CommitRule(
     }
 
     /// Empty if the rule is not known.
-    private static String words(ClientView view) {
+    private String words(ClientView view) {
         if (new ShownConsumer(view.settings()).commitsInTransactions()) {
             return say("Its offset is part of the transaction.");
         }
         for (Commit each : Commit.values()) {
             if (each.text().equals(view.settings().get(ChangeableSetting.COMMIT))) {
-                return words(each);
+                return content.isGrid() ? fewWords(each) : words(each);
             }
         }
         return "";
@@ -65,6 +65,16 @@ record CommitRule(
             case BEFORE_PROCESSING -> say("It commits first, and then it works.");
             case AFTER_PROCESSING -> say("It works first, and then it commits.");
             case NEVER -> say("It never commits.");
+        };
+    }
+
+    /// A member's card in the grid has one short line for it.
+    private static String fewWords(Commit commit) {
+        return switch (commit) {
+            case AUTO -> say("commits automatically");
+            case BEFORE_PROCESSING -> say("1. commit, 2. process");
+            case AFTER_PROCESSING -> say("1. process, 2. commit");
+            case NEVER -> say("never commits");
         };
     }
 }

@@ -17,9 +17,9 @@ import java.util.List;
 ///
 /// @param width of the note
 record NoteOnCard(DrawingBuilder drawing, StageContent content, ClientView client, double width) {
-    /// Whether a text of the step refers to this sign of the client.
+    /// Whether a text of the step refers to this sign of the client, or the step implies it.
     boolean isWanted(Sign sign) {
-        return content.options().refersTo(sign, subject());
+        return content.options().refersTo(sign, subject()) || content.implies(sign);
     }
 
     /// As many lines as the text needs.

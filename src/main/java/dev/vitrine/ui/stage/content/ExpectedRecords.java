@@ -11,8 +11,11 @@ import dev.vitrine.workload.TransactionCall;
 
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -29,6 +32,8 @@ final class ExpectedRecords {
     private final Map<TopicPartition, Long> records = new HashMap<>();
 
     private final Map<String, Integer> changed = new TreeMap<>();
+    private final Map<String, Set<String>> keys = new HashMap<>();
+    private final Map<String, Set<String>> values = new HashMap<>();
 
     /// @param isOfChapter whether the chapter on the stage has it, and not an earlier one
     void add(Action action, boolean isOfChapter) {
@@ -44,9 +49,18 @@ final class ExpectedRecords {
         }
     }
 
-    /// The number of partitions of each topic that the chapter makes, enlarges or deletes.
-    Map<String, Integer> changedTopics() {
-        return Collections.unmodifiableMap(changed);
+    ExpectedLogs logs() {
+        return new ExpectedLogs(
+                fullest(),
+                Collections.unmodifiableMap(changed),
+                Collections.unmodifiableMap(keys),
+                Collections.unmodifiableMap(values));
+    }
+
+    private static void remember(Map<String, Set<String>> texts, String topic, List<String> more) {
+        more.stream()
+                .filter(text -> !text.isEmpty())
+                .forEach(texts.computeIfAbsent(topic, _ -> new TreeSet<>())::add);
     }
 
     private void add(Action action) {
@@ -58,9 +72,19 @@ final class ExpectedRecords {
                 partitions.put(topic, 0);
                 records.keySet().removeIf(id -> id.topic().equals(topic));
             }
-            case Action.StartProducer(var plan) -> producers.put(plan.name(), plan);
-            case Action.Send send ->
-                    send(send.producer(), send.records(), send.partition(), send.key());
+            case Action.StartProducer(var plan) -> {
+                producers.put(plan.name(), plan);
+                remember(keys, plan.topic(), plan.keys());
+                remember(values, plan.topic(), plan.values());
+            }
+            case Action.Send send -> {
+                send(send.producer(), send.records(), send.partition(), send.key());
+                ProducerPlan plan = producers.get(send.producer());
+                if (plan != null) {
+                    remember(keys, plan.topic(), List.of(send.key()));
+                    remember(values, plan.topic(), List.of(send.value()));
+                }
+            }
             case Action.DeleteKey(String producer, String key) -> send(producer, 1, -1, key);
             case Action.Transact(String producer, var call) when call != TransactionCall.BEGIN ->
                     Stream.ofNullable(producers.get(producer))
@@ -112,7 +136,7 @@ final class ExpectedRecords {
     }
 
     /// By topic.
-    Map<String, Long> fullest() {
+    private Map<String, Long> fullest() {
         return records.entrySet().stream()
                 .collect(
                         Collectors.toMap(

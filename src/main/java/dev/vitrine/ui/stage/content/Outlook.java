@@ -27,8 +27,6 @@ import java.util.stream.Stream;
 ///
 /// @param references those of all its steps
 /// @param terms those that the lesson has introduced by its end
-/// @param records how many the fullest partition of each topic may have by its end
-/// @param partitions how many each topic that it makes, enlarges or deletes has by its end
 /// @param producers those that run at some time of the chapter, like `consumers`
 /// @param needsBrokers whether it matters which broker has a log
 /// @param movesReplicas whether a broker may get a replica that it has not had
@@ -37,8 +35,7 @@ public record Outlook(
         Lesson.Picture picture,
         List<Reference> references,
         Set<Term> terms,
-        Map<String, Long> records,
-        Map<String, Integer> partitions,
+        ExpectedLogs logs,
         List<ProducerPlan> producers,
         List<ConsumerPlan> consumers,
         ExpectedClients clients,
@@ -55,8 +52,7 @@ public record Outlook(
                 picture,
                 List.of(),
                 Set.of(),
-                Map.of(),
-                Map.of(),
+                ExpectedLogs.NONE,
                 List.of(),
                 List.of(),
                 ExpectedClients.NONE,
@@ -115,8 +111,7 @@ public record Outlook(
                 chapter.picture(),
                 references,
                 new LinkedHashSet<>(soFar.introduces()),
-                expected.fullest(),
-                expected.changedTopics(),
+                expected.logs(),
                 List.copyOf(producers.values()),
                 List.copyOf(consumers.values()),
                 ExpectedClients.of(actions.subList(0, before), chapter),
@@ -140,7 +135,7 @@ public record Outlook(
     /// How many more partitions some topics will have by the end of the chapter.
     int rowsAhead(Snapshot now, Predicate<String> topics) {
         int more = 0;
-        for (Map.Entry<String, Integer> each : partitions.entrySet()) {
+        for (Map.Entry<String, Integer> each : logs.partitions().entrySet()) {
             TopicView topic = now.topic(each.getKey());
             if (topics.test(each.getKey())) {
                 more += each.getValue() - (topic == null ? 0 : topic.partitions().size());

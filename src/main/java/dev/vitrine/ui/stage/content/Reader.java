@@ -56,6 +56,11 @@ public record Reader(
         return has(clients, ChangeableSetting.COMMIT, Commit.BEFORE_PROCESSING.text());
     }
 
+    /// Whether its consumers commit records after they have processed them.
+    public boolean commitsLast() {
+        return has(clients, ChangeableSetting.COMMIT, Commit.AFTER_PROCESSING.text());
+    }
+
     /// A sign that belongs to the group, its consumers and a replica.
     public SignMeaning meaning(Sign sign, Ink ink, Subject replica) {
         List<Subject> about = new ArrayList<>();

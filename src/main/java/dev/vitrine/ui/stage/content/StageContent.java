@@ -32,11 +32,6 @@ import java.util.stream.Stream;
 
 /// The nodes, partitions, clients and groups on the stage, in their order.
 public final class StageContent {
-    private static final int HUES_PER_TOPIC = 3;
-
-    /// With more partitions in the grid, each topic has one colour.
-    private static final int COLOURED_PARTITIONS_MAX = 6;
-
     private final Snapshot snapshot;
     private final long nowMs;
     private final StageOptions options;
@@ -45,7 +40,7 @@ public final class StageContent {
     private final List<NodeView> controllers;
     private final Map<Integer, List<PartitionView>> rows = new LinkedHashMap<>();
     private final Map<Integer, List<PartitionView>> internal = new LinkedHashMap<>();
-    private final Map<String, Integer> ordinals = new LinkedHashMap<>();
+    private final Hues hues;
     private final List<TopicView> topics = new ArrayList<>();
     private final Set<Integer> up = new TreeSet<>();
     private final Set<Integer> lagging = new TreeSet<>();
@@ -66,7 +61,7 @@ public final class StageContent {
     private boolean hasRoomForSigns;
     private Lesson.Picture picture = Lesson.Picture.CARDS;
     private boolean isNarrow;
-    private boolean coloursTopics;
+    private Set<Sign> implied = Set.of();
     private boolean joinsBrokers;
 
     /// With everything that the snapshot has.
@@ -97,11 +92,12 @@ public final class StageContent {
         this.snapshot = snapshot;
         this.nowMs = nowMs;
         this.options = options;
+        this.hues = new Hues(snapshot, options.isLesson());
         this.traces = new Traces(snapshot, nowMs, !options.isLesson());
         this.readingGroups =
                 new ReadingGroups(snapshot, references().toList(), outlook.consumers());
         this.brokers = snapshot.nodes().stream().filter(NodeView::broker).toList();
-        this.controllers = shownControllers();
+        this.controllers = ShownControllers.of(this);
         for (NodeView node : brokers) {
             rows.put(node.id(), new ArrayList<>());
             internal.put(node.id(), new ArrayList<>());
@@ -116,7 +112,7 @@ public final class StageContent {
                         ? Comparator.comparingInt(TopicView::ordinal)
                         : TopicView.USERS_FIRST);
         for (TopicView topic : ordered) {
-            ordinals.put(topic.name(), topic.ordinal());
+
             if (leftOut.topics().contains(topic.name())) {
                 continue;
             }
@@ -203,6 +199,11 @@ public final class StageContent {
         return has(options.references(), signs);
     }
 
+    /// Whether a sign is one of the step's [ImpliedSigns].
+    public boolean implies(Sign sign) {
+        return implied.contains(sign);
+    }
+
     /// Whether the step refers to a thing, or to a sign of it.
     public boolean names(Subject thing) {
         return options.references().stream().anyMatch(each -> each.subjects().contains(thing));
@@ -286,39 +287,6 @@ public final class StageContent {
         return options.explains(Term.QUORUM) && Majority.of(snapshot).isLost();
     }
 
-    /// A chapter that refers only to other things has no controllers, unless their majority is
-    /// lost.
-    private List<NodeView> shownControllers() {
-        List<NodeView> all = snapshot.nodes().stream().filter(node -> !node.broker()).toList();
-        // If only one step needs them, the cards have the room in the others. The grid can spare
-        // it.
-        boolean isKept =
-                needs == null
-                        || outlook.stepsWithControllers() > 1
-                        || outlook.picture() == Lesson.Picture.GRID;
-        boolean isNeeded =
-                (isKept
-                                ? chapterWants(Sign.MAJORITY, Sign.ACTIVE_CONTROLLER)
-                                : wants(Sign.MAJORITY, Sign.ACTIVE_CONTROLLER))
-                        || Majority.of(snapshot).isLost()
-                        || all.stream()
-                                .anyMatch(node ->
-                                        options.turn().stream()
-                                                        .anyMatch(action ->
-                                                                TurnControl.verb(action, node.id())
-                                                                        != null)
-                                                || references()
-                                                        .anyMatch(each ->
-                                                                each.subjects()
-                                                                        .contains(
-                                                                                new Subject.OfNode(
-                                                                                        node
-                                                                                                .id()))));
-        return isNeeded && (willExplain(Term.CONTROLLER) || willExplain(Term.QUORUM))
-                ? all
-                : List.of();
-    }
-
     /// The only partition that is shown; null for all.
     public @Nullable TopicPartition opened() {
         return opened;
@@ -370,11 +338,13 @@ public final class StageContent {
                         && brokers.size() > 1
                         && up.size() == brokers.size();
         picture = Lesson.Picture.GRID;
-        coloursTopics = rowsOfChapter() > COLOURED_PARTITIONS_MAX;
+        hues.arrangeAsGrid(this);
+        implied = ImpliedSigns.of(options);
         left.sort(
                 Comparator.comparingInt(client ->
                         client.writes().stream()
-                                .mapToInt(topic -> ordinals.getOrDefault(topic, Integer.MAX_VALUE))
+                                .flatMap(topic -> Stream.ofNullable(snapshot.topic(topic)))
+                                .mapToInt(TopicView::ordinal)
                                 .min()
                                 .orElse(Integer.MAX_VALUE)));
     }
@@ -411,7 +381,7 @@ public final class StageContent {
     /// Whether a topic is shown, or has a place for when the chapter makes it.
     public boolean willShow(String topic) {
         return isShown(topic)
-                || (leftOut.keepsChapter() && outlook.partitions().containsKey(topic));
+                || (leftOut.keepsChapter() && outlook.logs().partitions().containsKey(topic));
     }
 
     public LeftOut leftOut() {
@@ -522,6 +492,14 @@ public final class StageContent {
         return topics.stream().flatMap(topic -> topic.partitions().stream()).toList();
     }
 
+    /// Whether no row above it has records. What is true of all rows is said there.
+    public boolean isFirstWithRecords(TopicPartition id) {
+        return partitions().stream()
+                .filter(each -> each.logEnd() > 0)
+                .limit(1)
+                .anyMatch(each -> each.id().equals(id));
+    }
+
     /// The number of partitions, with those that the chapter will add.
     public int rowsOfChapter() {
         return partitions().size() + rowsAhead();
@@ -568,14 +546,8 @@ public final class StageContent {
         return right;
     }
 
-    /// A lesson takes the later hues only from the fourth partition of a topic on.
     public int hue(TopicPartition id) {
-        int topic = ordinals.getOrDefault(id.topic(), 0);
-        int partition = coloursTopics ? 0 : id.partition();
-        if (options.isLesson()) {
-            return partition < HUES_PER_TOPIC ? (topic + partition) % HUES_PER_TOPIC : partition;
-        }
-        return coloursTopics ? topic : topic * HUES_PER_TOPIC + partition;
+        return hues.of(id);
     }
 
     public List<TopicView> topics() {

@@ -196,7 +196,10 @@ public record RecordMeasures(
         return content.partitions().stream()
                 .mapToLong(each ->
                         Math.max(
-                                content.outlook().records().getOrDefault(each.id().topic(), 0L),
+                                content.outlook()
+                                        .logs()
+                                        .records()
+                                        .getOrDefault(each.id().topic(), 0L),
                                 reach(content, each) - first(each, RECORDS)))
                 .max()
                 .orElse(0);

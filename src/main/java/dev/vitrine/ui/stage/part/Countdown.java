@@ -69,9 +69,14 @@ public record Countdown(
     public Note note() {
         return Note.of(
                         id,
-                        Note.Look.PILL,
+                        Note.Look.STRONG,
                         new SignMeaning(Sign.COUNTDOWN, about, null, ink()),
                         text(),
+                        timeout.hasRunOut()
+                                ? say(
+                                        "%s for %s: timeout",
+                                        cause(), Durations.of(timeout.limitMs()))
+                                : text(),
                         shortText())
                 .named(isNamed);
     }

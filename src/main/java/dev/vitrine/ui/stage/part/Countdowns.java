@@ -132,7 +132,10 @@ public record Countdowns(StageContent content) {
                 options.explains(term)
                         && !timeout.hasRunOut()
                         && timeout.limitMs() <= UNASKED_MS_MAX;
-        return isNamed || matters
+        return isNamed
+                        || matters
+                        || (content.implies(Sign.COUNTDOWN)
+                                && timeout.kind() == Kind.MEMBER_SESSION)
                 ? Optional.of(new Countdown(content, "countdown-" + id, timeout, about, isNamed))
                 : Optional.empty();
     }

@@ -4,11 +4,13 @@ import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.lesson.Term;
+import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.log.LogRow;
 import dev.vitrine.ui.stage.content.Reader;
 import dev.vitrine.ui.stage.content.Readings;
 import dev.vitrine.ui.stage.content.StageContent;
+import dev.vitrine.ui.stage.content.Traces;
 import dev.vitrine.workload.ledger.GroupPosition;
 
 import org.jspecify.annotations.Nullable;
@@ -39,6 +41,16 @@ public record Continuation(long offset, List<String> forms) {
         List<String> forms = new ArrayList<>(forms(readings, last, isCompacted, content));
         forms.add(say("from %s", NumberFormats.grouped(offset)));
         return new Continuation(offset, List.copyOf(forms));
+    }
+
+    /// Whether a later rebalance has moved other partitions. This takeover would then look as if
+    /// the member had gone back.
+    public static boolean isOld(Readings readings, TopicPartition id, StageContent content) {
+        Readings.Break last = readings.lastBreak();
+        return last != null
+                && last.changesMember()
+                && Traces.hasStayed(readings.reader().group(), id)
+                && !content.names(new Subject.OfPartition(id.topic(), id.partition()));
     }
 
     private static List<String> forms(

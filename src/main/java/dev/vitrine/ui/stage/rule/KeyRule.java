@@ -26,8 +26,12 @@ import dev.vitrine.workload.ledger.RecordFate;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 
 /// Where a key has moved, and in which order a group has read the records of a key that is in
 /// several partitions, or records with different keys that a text names. Without keys: which
@@ -41,12 +45,13 @@ final class KeyRule implements SignRule {
         }
         KeyedRecords keyed = new KeyedRecords(notes.content(), notes.contents());
         StageOptions options = notes.content().options();
-        for (Cell cell : replica.cells()) {
-            RecordFate record = keyed.in(cell);
-            if (record != null && options.refersTo(Sign.MOVED, replica.id(), cell.offset())) {
-                moved(replica, cell, record, keyed.withKeyOf(record), notes);
-            }
-        }
+        Notes.runs(
+                        replica.cells(),
+                        cell ->
+                                options.refersTo(Sign.MOVED, replica.id(), cell.offset())
+                                        ? moved(replica, keyed.in(cell), keyed)
+                                        : null)
+                .forEach(notes::add);
         replica.readings(notes.contents()).stream()
                 .limit(1)
                 .flatMap(group ->
@@ -82,24 +87,25 @@ final class KeyRule implements SignRule {
         }
     }
 
-    private static void moved(
-            ShownReplica replica, Cell cell, RecordFate record, List<RecordFate> all, Notes notes) {
-        int place = all.indexOf(record);
-        if (place >= 1 && all.get(place - 1).partition() != record.partition()) {
-            TopicPartition former =
-                    new TopicPartition(record.topic(), all.get(place - 1).partition());
-            String tip = say("The key %s was in %s before", cell.text(), former);
-            notes.add(
-                    replica.note(
-                                    Sign.MOVED,
-                                    Ink.WARNING_TEXT,
-                                    Look.FRAME,
-                                    say("this key was in %s", former),
-                                    say("key moved"),
-                                    say("moved"))
-                            .withTip(tip)
-                            .over(cell.offset(), cell.offset() + 1));
+    /// Null unless the record before it with the same key is in another partition.
+    private static @Nullable Note moved(
+            ShownReplica replica, @Nullable RecordFate record, KeyedRecords keyed) {
+        List<RecordFate> all = record == null ? List.of() : keyed.withKeyOf(record);
+        int place = record == null ? -1 : all.indexOf(record);
+        if (place < 1 || all.get(place - 1).partition() == replica.id().partition()) {
+            return null;
         }
+        TopicPartition former =
+                new TopicPartition(replica.id().topic(), all.get(place - 1).partition());
+        String words = say("this key was in %s", former);
+        return replica.note(
+                        Sign.MOVED,
+                        Ink.WARNING_TEXT,
+                        Look.FRAME,
+                        words,
+                        say("key moved"),
+                        say("moved"))
+                .withTip(words);
     }
 
     /// Null unless a text compares the record with one in another partition.
@@ -113,7 +119,8 @@ final class KeyRule implements SignRule {
         }
         Order order =
                 new Order(notes.contents(), options.names(), reader, keyed.comparedWith(record));
-        if (order.all.stream().allMatch(each -> each.partition() == record.partition())) {
+        if (!order.spansPartitions()
+                || (isAboutAllKeys(options) && !isExample(record, keyed, reader, notes))) {
             return null;
         }
         boolean isNewest = order.all.getLast().equals(record);
@@ -135,9 +142,38 @@ final class KeyRule implements SignRule {
                 .withTip(age + suffix);
     }
 
+    private static boolean isAboutAllKeys(StageOptions options) {
+        return options.references().stream()
+                .anyMatch(each -> each.sign() == Sign.KEY_ORDER && each.offsets() == null);
+    }
+
+    /// Words at all keys would fill the stage. So one key stands for them: the first that was read
+    /// out of order, or else the first in several partitions.
+    private static boolean isExample(
+            RecordFate record, KeyedRecords keyed, Reader reader, Notes notes) {
+        Map<String, List<RecordFate>> byKey =
+                keyed.of(record.id().producer()).stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        each -> Objects.requireNonNull(each.key()),
+                                        LinkedHashMap::new,
+                                        Collectors.toList()));
+        return byKey.values().stream()
+                .map(all ->
+                        new Order(notes.contents(), notes.content().options().names(), reader, all))
+                .filter(Order::spansPartitions)
+                .min(Comparator.comparing(order -> order.all.stream().noneMatch(order::isLate)))
+                .filter(order -> order.all.contains(record))
+                .isPresent();
+    }
+
     /// @param all the records that are compared, in the order of their sending
     private record Order(
             RecordContents contents, ShownNames names, Reader reader, List<RecordFate> all) {
+        boolean spansPartitions() {
+            return all.stream().map(RecordFate::partition).distinct().count() > 1;
+        }
+
         String fate(RecordFate record, TopicPartition id) {
             Read read = read(record);
             if (read != null && isLate(record)) {

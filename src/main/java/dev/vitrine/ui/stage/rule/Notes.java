@@ -50,9 +50,11 @@ final class Notes {
         }
     }
 
-    /// For what is true in many steps. It is shown only while a text refers to it.
+    /// For what is true in many steps. It is shown only while a text refers to it, or the step
+    /// implies it.
     void addIfNamed(Note note) {
-        if (content.options().refersTo(note.meaning())) {
+        if (content.options().refersTo(note.meaning())
+                || content.implies(Objects.requireNonNull(note.meaning().sign()))) {
             add(note);
         }
     }

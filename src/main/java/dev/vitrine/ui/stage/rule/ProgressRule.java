@@ -5,6 +5,7 @@ import static dev.vitrine.ui.draw.NumberFormats.grouped;
 
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Sign;
+import dev.vitrine.projection.snapshot.OffsetResets.Rewind;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.log.Cell;
@@ -19,12 +20,12 @@ import dev.vitrine.workload.ledger.GroupPosition.Read;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
 /// Where in a log a group began, which records it has read, and which ones are its lag.
 final class ProgressRule implements SignRule {
-
     @Override
     public void ofReplica(ShownReplica replica, Notes notes) {
         StageContent content = notes.content();
@@ -39,33 +40,30 @@ final class ProgressRule implements SignRule {
             }
             // The cards have a line of their own for each group, with these marks. Elsewhere the
             // groups share one.
-            if ((content.joinsBrokers() || hasTopics) && isNamed(replica, group, notes, Sign.LAG)) {
-                waiting(replica, group, hasTopics ? Look.FRAME : Look.BRACKET, notes);
-            } else if (content.joinsBrokers()
-                    && groups.size() == 1
-                    && isNamed(replica, group, notes, Sign.COMMITTED)) {
-                committed(replica, group.reader(), notes);
-            }
-            if (hasTopics) {
+            boolean hasLine = content.joinsBrokers() && groups.size() == 1;
+            boolean showsLag =
+                    (content.joinsBrokers() || hasTopics)
+                            && isNamed(replica, group, notes, Sign.LAG);
+            if (hasTopics || (hasLine && !Continuation.isOld(group, replica.id(), content))) {
                 continued(replica, group, notes);
             }
-            boolean explainsStep =
-                    content.joinsBrokers()
-                            && groups.size() == 1
-                            && content.isAbout(group.reader().group())
-                            && content.names(
-                                    Sign.CONTINUED,
-                                    Sign.ISOLATION,
-                                    Sign.SKIPPED,
-                                    Sign.COMMIT_RULE,
-                                    Sign.START,
-                                    Sign.ABORTED,
-                                    Sign.RECORDS);
-            if (explainsStep
+            if (hasLine
+                    && content.chapterNames(
+                            Sign.COMMITTED, Sign.LAG, Sign.FAILURE, Sign.COMMIT_RULE)) {
+                committed(replica, group, showsLag, notes);
+            }
+            if (showsLag) {
+                waiting(replica, group, hasTopics ? Look.FRAME : Look.BRACKET, notes);
+            }
+            if (hasLine && isNamed(replica, group, notes, Sign.RESET)) {
+                reset(replica, group.reader(), notes);
+            }
+
+            if ((hasLine && content.implies(Sign.READ) && content.isAbout(group.reader().group()))
                     || ((content.isGrid() || hasTopics)
                             && isNamed(replica, group, notes, Sign.READ, Sign.POSITION))) {
                 Notes.runs(group.cells(), cell -> read(replica, group, cell, notes))
-                        .forEach(notes::addIfRoom);
+                        .forEach(hasLine ? notes::add : notes::addIfRoom);
             }
         }
     }
@@ -73,29 +71,87 @@ final class ProgressRule implements SignRule {
     private static void waiting(ShownReplica replica, Readings group, Look look, Notes notes) {
         Reader reader = group.reader();
         long end = replica.partition().highWatermark();
-        if (reader.committed() >= 0 && reader.committed() < end) {
-            notes.addIfRoom(
-                    replica.note(
-                                    "waiting-" + reader.group().name(),
-                                    reader.meaning(Sign.LAG, reader.textInk(), replica.subject()),
-                                    look,
-                                    say("lag %s", grouped(end - reader.committed())))
-                            .over(reader.committed(), end));
+        if (reader.committed() < 0 || reader.committed() >= end) {
+            return;
         }
+        String lag = grouped(end - reader.committed());
+        String sum =
+                say(
+                        "end %s − committed %s = lag %s",
+                        grouped(end), grouped(reader.committed()), lag);
+        String words = say("lag %s", lag);
+        boolean hasSum = look == Look.BRACKET && isNamed(replica, group, notes, Sign.COMMITTED);
+        SignMeaning meaning = reader.meaning(Sign.LAG, reader.textInk(), replica.subject());
+        notes.addIfRoom(
+                replica.note(
+                                "waiting-" + reader.group().name(),
+                                meaning,
+                                look,
+                                hasSum ? sum : words,
+                                words)
+                        .withTip(sum)
+                        .over(reader.committed(), end));
     }
 
-    /// The group's column has the number. This shows its place in the log, unless the bracket of
-    /// the lag begins there.
-    private static void committed(ShownReplica replica, Reader reader, Notes notes) {
-        if (reader.committed() >= 0) {
-            notes.addIfRoom(
-                    replica.note(
-                                    "committed-here-" + reader.group().name(),
-                                    reader.meaning(
-                                            Sign.COMMITTED, reader.textInk(), replica.subject()),
-                                    Look.PILL,
-                                    say("committed %s", grouped(reader.committed())))
-                            .before(reader.committed()));
+    /// The group's column has the number. This line shows its place in the log through the whole
+    /// chapter. It has words in the steps that need them.
+    private static void committed(
+            ShownReplica replica, Readings group, boolean showsLag, Notes notes) {
+        Reader reader = group.reader();
+        if (reader.committed() < 0) {
+            return;
+        }
+        StageContent content = notes.content();
+        boolean isNamed = isNamed(replica, group, notes, Sign.COMMITTED);
+        boolean failsHere =
+                group.cells().stream()
+                        .anyMatch(cell ->
+                                reader.clients().stream()
+                                        .anyMatch(client -> Readings.failsOn(client, cell)));
+        String offset = grouped(reader.committed());
+        List<String> forms = new ArrayList<>();
+        if (content.names(Sign.COMMIT_RULE) && reader.commitsLast()) {
+            forms.add(say("then committed %s", offset));
+        } else if (isNamed
+                && !showsLag
+                && reader.committed() == replica.partition().logEnd()
+                && content.isFirstWithRecords(replica.id())) {
+            forms.add(say("committed %s: the next to read", offset));
+        }
+        boolean hasWords =
+                content.names(Sign.FAILURE)
+                        ? failsHere
+                        : isNamed || content.implies(Sign.COMMITTED);
+        forms.add(say("committed %s", offset));
+        notes.addIfRoom(
+                replica.note(
+                                "committed-here-" + reader.group().name(),
+                                reader.meaning(Sign.COMMITTED, reader.textInk(), replica.subject()),
+                                Look.PILL,
+                                hasWords && !showsLag
+                                        ? forms.toArray(String[]::new)
+                                        : new String[] {""})
+                        .before(reader.committed()));
+    }
+
+    private static void reset(ShownReplica replica, Reader reader, Notes notes) {
+        for (Rewind rewind : reader.group().past().resets().rewinds()) {
+            if (rewind.id().equals(replica.id())
+                    && 0 <= reader.committed()
+                    && reader.committed() < rewind.from()) {
+                notes.add(
+                        replica.note(
+                                        "reset-here-" + reader.group().name(),
+                                        reader.meaning(
+                                                Sign.RESET, reader.textInk(), replica.subject()),
+                                        Look.ARROW_BACK,
+                                        say(
+                                                "reset from %s to %s",
+                                                grouped(rewind.from()),
+                                                grouped(reader.committed())),
+                                        say("reset"))
+                                .over(reader.committed(), rewind.from()));
+            }
         }
     }
 
@@ -134,13 +190,14 @@ final class ProgressRule implements SignRule {
         }
         Reader reader = group.reader();
         String name = notes.content().nameOf(reads.getFirst().consumer());
+        boolean isWork = notes.content().names(Sign.COMMIT_RULE) && reader.commitsLast();
         return replica.note(
                 "read-by-" + reader.group().name(),
                 reader.meaning(Sign.READ, reader.textInk(), replica.subject()),
-                Look.BRACKET,
-                say("read by %s", name),
-                "✓ " + name,
-                say("read"),
+                Look.ARROW,
+                isWork ? say("first processed by %s", name) : say("read by %s", name),
+                isWork ? say("first processed") : "✓ " + name,
+                isWork ? say("processed") : say("read"),
                 "✓");
     }
 

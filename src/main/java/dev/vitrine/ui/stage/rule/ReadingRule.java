@@ -1,6 +1,7 @@
 package dev.vitrine.ui.stage.rule;
 
 import static dev.vitrine.text.Texts.say;
+import static dev.vitrine.ui.draw.NumberFormats.grouped;
 
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.lesson.Sign;
@@ -13,6 +14,7 @@ import dev.vitrine.run.RecordRow;
 import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.log.Cell;
 import dev.vitrine.ui.log.RecordState;
+import dev.vitrine.ui.log.RecordText;
 import dev.vitrine.ui.model.TransactionPart;
 import dev.vitrine.ui.sign.Note;
 import dev.vitrine.ui.sign.Note.Look;
@@ -24,9 +26,11 @@ import dev.vitrine.ui.stage.content.StageContent;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.workload.ShownConsumer;
 import dev.vitrine.workload.ledger.RecordFate;
+import dev.vitrine.workload.ledger.RecordId;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -38,6 +42,9 @@ import java.util.stream.Stream;
 final class ReadingRule implements SignRule {
     /// The most records that are compared, from the end of a dead-letter topic.
     private static final int COPIES_MAX = 20;
+
+    /// A longer value is not quoted in a note.
+    private static final int QUOTED_MAX = 28;
 
     @Override
     public void ofReplica(ShownReplica replica, Notes notes) {
@@ -55,6 +62,9 @@ final class ReadingRule implements SignRule {
                             readings.cells(),
                             cell -> word(replica, notes, cell, readings, isOneOfSeveral))
                     .forEach(isNews ? notes::add : notes::addIfNamed);
+        }
+        if (content.isGrid() && content.names(Sign.DEAD_LETTER) && origin(replica, notes)) {
+            return;
         }
         if (replica.isLeader()
                 && (groups.isEmpty() || notes.content().names(Sign.DEAD_LETTER))
@@ -79,6 +89,43 @@ final class ReadingRule implements SignRule {
                                             text,
                                             say("dead letters"))));
         }
+    }
+
+    /// Says at the last record of a dead-letter topic where its original is.
+    ///
+    /// @return whether that is known
+    private static boolean origin(ShownReplica replica, Notes notes) {
+        StageContent content = notes.content();
+        RecordRow copy = replica.cells().isEmpty() ? null : replica.cells().getLast().record();
+        boolean hasDeadLetters =
+                content.snapshot().clients().stream()
+                        .anyMatch(client ->
+                                new ShownConsumer(client.settings())
+                                        .deadLetterTopic()
+                                        .equals(replica.id().topic()));
+        RecordId id = copy == null || !hasDeadLetters ? null : RecordText.originalOf(copy);
+        RecordFate original = id == null ? null : notes.contents().fate(id);
+        if (copy == null || original == null || original.offset() < 0) {
+            return false;
+        }
+        TopicPartition source = new TopicPartition(original.topic(), original.partition());
+        String words = say("copy of %s, offset %s", source, grouped(original.offset()));
+        String value = RecordText.belowKey(copy);
+        long offset = replica.cells().getLast().offset();
+        notes.add(
+                replica.note(
+                                Sign.DEAD_LETTER,
+                                Ink.WARNING_TEXT,
+                                Look.FRAME,
+                                value.isEmpty() || value.length() > QUOTED_MAX
+                                        ? words
+                                        : say(
+                                                "copy of %s, offset %s: “%s”",
+                                                source, grouped(original.offset()), value),
+                                words,
+                                say("dead letter"))
+                        .over(offset, offset + 1));
+        return true;
     }
 
     private static void ofGroup(ShownReplica replica, Readings group, Notes notes) {
@@ -177,18 +224,37 @@ final class ReadingRule implements SignRule {
                                                 "failure-" + reader.group().name(),
                                                 meaning,
                                                 Look.FRAME,
-                                                failed.size() == 1
-                                                        ? say("failed here")
-                                                        : say(
-                                                                "%s consumers failed here",
-                                                                failed.size()),
-                                                say("failed here"),
-                                                say("failed"))
+                                                failures(
+                                                        failed.size(),
+                                                        cell,
+                                                        !notes.content().isGrid()
+                                                                || notes.content()
+                                                                        .wants(Sign.FAILURE)))
                                         .withTip(
                                                 say(
                                                         "%s could not process this record",
                                                         failed.getFirst().name()))
                                         .over(cell.offset(), cell.offset() + 1)));
+    }
+
+    /// @param isLong whether the words may take the line of other signs
+    private static String[] failures(int consumers, Cell cell, boolean isLong) {
+        if (!isLong) {
+            return new String[] {say("failed")};
+        }
+        String value = RecordText.withoutFilling(Objects.requireNonNull(cell.record()));
+        List<String> forms = new ArrayList<>();
+        if (!value.isEmpty() && value.length() <= QUOTED_MAX) {
+            forms.add(
+                    consumers == 1
+                            ? say("failed on “%s”", value)
+                            : say("%s consumers failed on “%s”", consumers, value));
+        }
+        if (consumers > 1) {
+            forms.add(say("%s consumers failed here", consumers));
+        }
+        forms.addAll(List.of(say("failed here"), say("failed")));
+        return forms.toArray(String[]::new);
     }
 
     private static @Nullable Note copied(
@@ -209,6 +275,9 @@ final class ReadingRule implements SignRule {
                                 "copied-" + reader.group().name(),
                                 meaning,
                                 Look.FRAME,
+                                notes.content().isGrid()
+                                        ? say("copied to %s", topic.name())
+                                        : say("copied"),
                                 say("copied"))
                         .withTip(say("Copied to the topic %s", topic.name()));
             }

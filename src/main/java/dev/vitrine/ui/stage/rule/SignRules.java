@@ -26,6 +26,7 @@ public record SignRules(StageContent content, RecordContents contents) {
                     new ReplicationRule(),
                     new ElectionRule(),
                     new RecordRule(),
+                    new DeliveryRule(),
                     new KeyRule(),
                     new ReadingRule(),
                     new ProgressRule(),

@@ -46,7 +46,10 @@ final class TopicRule implements SignRule {
                             say("%s of %s", own, all),
                             own + "/" + all));
         }
-        if (own == 0) {
+        // Partitions are added at the end, so an empty one before records is an old one.
+        if (topic.partitions().stream()
+                .skip(replica.id().partition())
+                .allMatch(each -> each.logEnd() == 0)) {
             pill(
                     replica,
                     notes,

@@ -1,0 +1,126 @@
+package dev.vitrine.ui.gallery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.vitrine.event.Event;
+import dev.vitrine.lesson.Action;
+import dev.vitrine.lesson.Reference;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.stage.content.NamedElements;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.util.Collections;
+import java.util.List;
+
+/// The column that all brokers share in a chapter about records.
+class SharedColumnTest extends GridLesson {
+    @Test
+    void followersGiveWayToTheRecordsUntilABrokerDies() {
+        refer(Sign.LAG, null, new Subject.OfGroup("kitchen"));
+        playChapterWithoutBrokers();
+
+        assertThat(draw().element("replica-orders-2@1")).isNull();
+        assertThat(element("cell-orders-2@3-0").bounds().x())
+                .isEqualTo(element("cell-orders-0@1-0").bounds().x());
+        assertThat(element("waiting-kitchen-orders-2@3-6").text()).isEqualTo("lag 4");
+
+        script.end(2, Event.Ending.KILLED);
+
+        assertThat(draw().element("replica-orders-2@1")).isNotNull();
+    }
+
+    @Test
+    void theSharedColumnShowsWhereACommitIsInTheLog() {
+        refer(Sign.COMMITTED, null, new Subject.OfGroup("kitchen"));
+        playChapterWithoutBrokers();
+
+        DrawnElement mark = element("committed-here-kitchen-orders-2@3");
+        assertThat(mark.text()).isEqualTo("committed 6");
+        assertThat(element("cell-orders-2@3-6").bounds().x())
+                .isBetween(mark.bounds().x(), mark.bounds().right());
+    }
+
+    @Test
+    void lowRowsOfTheSharedColumnHaveAnOffsetAtEachRecord() {
+        height = 300;
+        refer(Sign.OFFSETS, null, new Subject.OfPartition("orders", 2));
+        refer(Sign.POSITION, null, new Subject.OfGroup("nobody"));
+        playChapterWithoutBrokers();
+
+        Box cell = element("cell-orders-2@3-6").bounds();
+        assertThat(draw().labels())
+                .anyMatch(label -> label.text().equals("6") && cell.contains(label.box()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {390, 480, 950})
+    void brokersShareAColumnOnANarrowStageToo(int narrow) {
+        width = narrow;
+        height = 560;
+        refer(Sign.LAG, null, new Subject.OfGroup("kitchen"));
+        playChapterWithoutBrokers();
+
+        assertThat(draw().labels()).extracting(Shape.Label::text).contains("3 brokers");
+        assertThat(covers("ben", "lag-orders-2-kitchen")).isTrue();
+    }
+
+    @Test
+    void aLagSaysHowItIsComputedWhenTheTextAlsoRefersToTheCommit() {
+        refer(Sign.LAG, null, new Subject.OfGroup("kitchen"));
+        refer(Sign.COMMITTED, null, new Subject.OfGroup("kitchen"));
+        playChapterWithoutBrokers();
+
+        assertThat(draw().labels())
+                .extracting(Shape.Label::text)
+                .contains("end 10 − committed 6 = lag 4", "end 10 − committed 8 = lag 2");
+    }
+
+    @Test
+    void theLagsOfLowRowsDoNotOverlap() {
+        height = 260;
+        refer(Sign.LAG, null, new Subject.OfGroup("kitchen"));
+        playChapterWithoutBrokers();
+
+        Box first = element("waiting-kitchen-orders-1@2-8").bounds();
+        assertThat(
+                        first.inset(-4)
+                                .overlaps(
+                                        element("waiting-kitchen-orders-2@3-6").bounds().inset(-4)))
+                .isFalse();
+    }
+
+    @Test
+    void aLowRowStillSaysWhatWasRead() {
+        script.topic("bills", Collections.nCopies(9, List.of(1, 2, 3)));
+        records.reads("kitchen", "ann", 0, 6);
+        Reference read = refer(Sign.READ, null, new Subject.OfGroup("kitchen"));
+        playChapterWithoutBrokers(new Subject.OfTopic("orders"), new Subject.OfTopic("bills"));
+
+        assertThat(NamedElements.of(read, draw().elements()).elements())
+                .extracting(DrawnElement::id)
+                .contains("read-orders-0-kitchen");
+    }
+
+    @Test
+    void theButtonOfATurnCoversNoRecord() {
+        script.topic("bills", Collections.nCopies(3, List.of(1, 2, 3)));
+        turn.add(new Action.CrashClient("ben"));
+        refer(Sign.LAG, null, new Subject.OfGroup("kitchen"));
+        playChapterWithoutBrokers(new Subject.OfTopic("orders"), new Subject.OfTopic("bills"));
+
+        Box button = element("turn-0").bounds();
+        assertThat(draw().elements())
+                .filteredOn(each ->
+                        each.role() == DrawnElement.Role.REPLICA
+                                || each.role() == DrawnElement.Role.GROUP)
+                .hasSize(7)
+                .noneMatch(each -> each.bounds().overlaps(button));
+    }
+}
