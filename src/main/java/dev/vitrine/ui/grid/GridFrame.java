@@ -57,6 +57,9 @@ public final class GridFrame {
     /// Groups get no more columns once a broker would be narrower.
     private static final double BROKER_GOOD = 56;
 
+    /// Groups give up width before the brokers' shared column gets narrower.
+    private static final double SHARED_GOOD = 380;
+
     /// A low cell has room for its role and its offset.
     private static final double BROKER_WITH_WORDS = 108;
 
@@ -212,6 +215,7 @@ public final class GridFrame {
                 brokerColumns()
                         * ((isTall() ? needs.broker : BROKER_WITH_WORDS)
                                 + (isTall() ? 3 : 1) * GAP);
+        forBrokers = scene.joinsBrokers() && isTall() ? SHARED_GOOD : forBrokers;
         double left = (area.width() - labelWidth - forBrokers) / Math.max(1, groupColumns());
         double most =
                 level == ZoomLevel.ROWS && !scene.isExplored() ? GROUP_WITH_WORDS : needs.group;

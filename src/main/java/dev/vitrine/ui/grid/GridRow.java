@@ -5,6 +5,7 @@ import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.TextStyle;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -25,6 +26,10 @@ public record GridRow(
 
     private static final double SECOND_LINE_FROM = 70;
     private static final double THIRD_LINE_FROM = 112;
+
+    /// Cells with a key and a value come before a line for the readers.
+    private static final double READERS_LINE_FROM = 82;
+
     private static final double LINE = DrawingBuilder.PILL_HEIGHT;
     private static final double AIR = 3;
     private static final double CELL_MAX = 40;
@@ -43,16 +48,16 @@ public record GridRow(
     }
 
     boolean hasSecondLine() {
-        return isTall && height >= (hasReaderMarks ? THIRD_LINE_FROM - LINE : SECOND_LINE_FROM);
+        return isTall && height >= (hasReaderMarks ? READERS_LINE_FROM : SECOND_LINE_FROM);
     }
 
     boolean hasThirdLine() {
-        return isTall && height >= THIRD_LINE_FROM - (hasReaderMarks ? LINE : 0);
+        return isTall && height >= (hasReaderMarks ? READERS_LINE_FROM + LINE : THIRD_LINE_FROM);
     }
 
-    /// Whether each cell has its offset, because the row has no line for them.
+    /// Whether each cell has its offset, so that the lines are free for the readers.
     boolean hasOffsetsAtCells() {
-        return isTall && hasReaderMarks && !hasSecondLine();
+        return isTall && hasReaderMarks;
     }
 
     /// The height of a tall row without its cells.
@@ -110,13 +115,20 @@ public record GridRow(
 
     /// The lines for words at records, the best first.
     List<Box> lines(Box column) {
-        Box second = secondLine(column);
-        if (hasThirdLine()) {
-            return List.of(
-                    new Box(second.x(), second.bottom(), second.width(), LINE),
-                    words(column),
-                    second);
+        List<Box> lines = new ArrayList<>(linesBelow(column));
+        lines.addFirst(words(column));
+        if (hasThirdLine() && !hasOffsetsAtCells()) {
+            lines.addFirst(lines.removeLast());
         }
-        return hasSecondLine() ? List.of(words(column), second) : List.of(words(column));
+        return lines;
+    }
+
+    /// Those below the cells of a tall row, from top to bottom.
+    List<Box> linesBelow(Box column) {
+        Box second = secondLine(column);
+        Box third = new Box(second.x(), second.bottom(), second.width(), LINE);
+        return hasThirdLine()
+                ? List.of(second, third)
+                : hasSecondLine() ? List.of(second) : List.of();
     }
 }

@@ -69,6 +69,9 @@ public interface GridScene {
 
     int hue(TopicPartition id);
 
+    /// Whether deleted records keep their places at the start of a log.
+    boolean showsDeleted();
+
     /// Labels of other terms are left out.
     boolean explains(Term term);
 

@@ -334,7 +334,7 @@ final class GroupColumns {
                         note,
                         !hasTwoLines
                                 ? List.of(beside)
-                                : isBeside ? List.of(beside, below) : List.of(below));
+                                : isBeside ? List.of(beside, below) : List.of(below, beside));
             }
         }
         if (!rest.isEmpty()) {

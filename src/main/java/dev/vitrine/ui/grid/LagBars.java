@@ -123,7 +123,7 @@ final class LagBars {
                                 new Place(row.secondLine(cells), rest.x(), on),
                                 Place.rightIn(row.words(cells), on))
                         : List.of(Place.rightIn(rest, on));
-        grid.placer().add(row.hasSecondLine() ? waiting : waiting.shortest(), places);
+        grid.placer().add(waiting, places);
     }
 
     private void low(Reading reading, GridRow row, Box cells, Tint hue, Tint on) {

@@ -15,6 +15,7 @@ import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.log.Cell;
+import dev.vitrine.ui.log.CellOptions;
 import dev.vitrine.ui.log.Detail;
 import dev.vitrine.ui.log.LogDrawing;
 import dev.vitrine.ui.log.LogElements;
@@ -34,6 +35,8 @@ import dev.vitrine.ui.theme.Tint;
 import org.jspecify.annotations.Nullable;
 
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -140,7 +143,8 @@ final class ReplicaCells {
         ReplicaView log = partition.log(node.id());
         LogDrawing drawn = log(node, row, window, cells, signs);
         List<Cell> shown = drawn == null ? List.of() : drawn.row().cells(window);
-        if (drawn != null && partition.leader() == node.id() && row.hasSecondLine()) {
+        boolean hasOffsetsBelow = row.hasSecondLine() && tab(row, window) == 0;
+        if (drawn != null && partition.leader() == node.id() && hasOffsetsBelow) {
             new RowOffsets(scene, placer, drawn).below(row.secondLine(cells));
         }
         if (drawn != null && partition.leader() == node.id()) {
@@ -178,10 +182,8 @@ final class ReplicaCells {
                 new LogSite(
                                 drawn,
                                 names,
-                                note.meaning().sign() == Sign.READ && scene.joinsBrokers()
-                                        ? List.of(row.words(cells))
-                                        : row.lines(cells),
-                                Map.of())
+                                row.lines(cells),
+                                hasOffsetsBelow ? Map.of() : linesOfGroups(row, cells))
                         .add(
                                 placer,
                                 note.named(note.isNamed() || note.meaning().sign() == Sign.LEADER));
@@ -198,7 +200,7 @@ final class ReplicaCells {
                     shown.isEmpty(),
                     on);
         }
-        if (drawn != null && partition.leader() == node.id() && !row.hasSecondLine()) {
+        if (drawn != null && partition.leader() == node.id() && !hasOffsetsBelow) {
             RowOffsets offsets = new RowOffsets(scene, placer, drawn);
             if (tab(row, window) > 0) {
                 offsets.atCells();
@@ -206,6 +208,18 @@ final class ReplicaCells {
                 offsets.last(row.words(cells));
             }
         }
+    }
+
+    /// The first groups that read a row have a line each, in the order of their columns.
+    private Map<String, Box> linesOfGroups(GridRow row, Box cells) {
+        Map<String, Box> lines = new HashMap<>();
+        Iterator<Box> free = row.linesBelow(cells).iterator();
+        for (Readers group : scene.readers()) {
+            if (free.hasNext() && group.rows().containsKey(row.partition().id())) {
+                lines.put(group.name(), free.next());
+            }
+        }
+        return lines;
     }
 
     /// Cells that a text has made narrow have no room for their offsets.
@@ -274,9 +288,11 @@ final class ReplicaCells {
         LogDrawing drawn = new LogDrawing(scene.row(node, partition, log, window), track);
         drawn.draw(
                 scene.wantedRecords(),
-                scene.valueWidth(),
-                scene.keys(partition.id().topic()),
-                tab(row, window));
+                new CellOptions(
+                        scene.valueWidth(),
+                        scene.keys(partition.id().topic()),
+                        tab(row, window),
+                        false));
         new LogElements(drawn).addCells(scene.isExplored());
         return drawn;
     }

@@ -69,7 +69,12 @@ record RowWindows(GridScene scene, ZoomLevel level) {
             columns = (int) (width / pitch);
         }
         long start =
-                partition.logs().stream().mapToLong(ReplicaView::logStartOffset).min().orElse(0);
+                scene.showsDeleted()
+                        ? 0
+                        : partition.logs().stream()
+                                .mapToLong(ReplicaView::logStartOffset)
+                                .min()
+                                .orElse(0);
         long from = Math.max(start, scene.reach(partition, columns / 2) - columns);
         return new OffsetWindow(
                 cells.x(), pitch, named == null ? from : Math.min(from, named.from()), columns);

@@ -38,19 +38,14 @@ public record LogDrawing(LogRow row, LogTrack track) {
 
     /// @param wanted records that the user asked to see
     public void draw(RecordHighlight wanted) {
-        draw(wanted, 0, List.of(), 0);
+        draw(wanted, CellOptions.ALONE);
     }
 
-    /// @param valueWidth of the widest value in other rows, so that all rows show values or none
-    /// @param otherKeys those that other rows of the topic may have, so that all are cut alike
-    /// @param tab the width that the offset takes at the left of a named cell; 0 for none
-    public void draw(
-            RecordHighlight wanted, double valueWidth, List<String> otherKeys, double tab) {
+    public void draw(RecordHighlight wanted, CellOptions options) {
         boolean isNamed = track.window().detail() == Detail.NAMED;
         if (isNamed) {
-            NamedCells cells =
-                    NamedCells.of(
-                            row, track, track.window().cellWidth() - tab, valueWidth, otherKeys);
+            NamedCells cells = NamedCells.of(row, track, options);
+            double tab = options.tab();
             eachCell((cell, box) ->
                     cells.draw(cell, tab == 0 || cell.ghost() != null ? box : tab(cell, box, tab)));
         } else {
@@ -70,7 +65,8 @@ public record LogDrawing(LogRow row, LogTrack track) {
 
     /// @return the rest of the cell
     private Box tab(Cell cell, Box box, double width) {
-        Tint fill = Tint.mix(Ink.hue(cell.hue()), TAB_SHARE, track.on());
+        boolean isGone = cell.state() == RecordState.DELETED;
+        Tint fill = isGone ? track.on() : Tint.mix(Ink.hue(cell.hue()), TAB_SHARE, track.on());
         boolean isFilled =
                 cell.state() == RecordState.COMMITTED && cell.part() == TransactionPart.NONE;
         Box plate =
@@ -80,14 +76,24 @@ public record LogDrawing(LogRow row, LogTrack track) {
                         width + (isFilled ? 2 * NamedCells.RADIUS : 0),
                         box.height());
         track.drawing()
-                .add(new Shape.Plate(plate, NamedCells.RADIUS, fill, null, 0, Shape.Dash.SOLID));
+                .add(
+                        isGone
+                                ? new Shape.Plate(
+                                        box,
+                                        NamedCells.RADIUS,
+                                        null,
+                                        Tint.of(Ink.FAINT),
+                                        1,
+                                        Shape.Dash.DASHED)
+                                : new Shape.Plate(
+                                        plate, NamedCells.RADIUS, fill, null, 0, Shape.Dash.SOLID));
         track.drawing()
                 .labelCentred(
                         box.x() + width / 2 + 1,
                         box.centreY(),
                         Long.toString(cell.offset()),
                         TextStyle.MONO,
-                        Tint.of(Ink.TEXT),
+                        Tint.of(isGone ? Ink.MUTED : Ink.TEXT),
                         fill);
         return new Box(box.x() + width, box.y(), box.width() - width, box.height());
     }

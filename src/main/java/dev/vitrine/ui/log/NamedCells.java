@@ -45,10 +45,9 @@ record NamedCells(
     private static final double TWO_LINES = 30;
 
     /// A row shows its values only if they all fit.
-    ///
-    /// @param width of a cell
-    static NamedCells of(
-            LogRow row, LogTrack track, double width, double valueWidth, List<String> otherKeys) {
+    static NamedCells of(LogRow row, LogTrack track, CellOptions options) {
+        double width = track.window().cellWidth() - options.tab();
+        List<String> otherKeys = options.otherKeys();
         double room = width - CellLabel.AIR;
         boolean isTall = track.box().height() >= TWO_LINES;
         List<Cell> cells = row.cells(track.window());
@@ -56,7 +55,7 @@ record NamedCells(
         CellNames names = CellNames.of(cells, width, isTall, otherKeys, drawing::width);
         boolean fit =
                 isTall
-                        && valueWidth <= room
+                        && options.valueWidth() <= room
                         && cells.stream()
                                 .filter(cell -> !cell.isTombstone())
                                 .allMatch(cell ->
@@ -71,6 +70,9 @@ record NamedCells(
                                         key -> drawing.width(key, TextStyle.STRONG)))
                         .orElse("");
         Map<Long, Double> outOfDate = new OutOfDateWords(row, track).heights();
+        if (!options.keepsFoot()) {
+            outOfDate.replaceAll((_, _) -> 0.0);
+        }
         return new NamedCells(
                 track, row.role(), outOfDate, names, fit, row.hue() == LogRow.BY_EPOCH, widest);
     }

@@ -19,6 +19,7 @@ import dev.vitrine.ui.stage.client.ClientState;
 import dev.vitrine.ui.stage.client.ClientSummary;
 import dev.vitrine.ui.stage.client.ConsumerSummary;
 import dev.vitrine.ui.stage.client.GroupHead;
+import dev.vitrine.ui.stage.client.HeldRecords;
 import dev.vitrine.ui.stage.client.QuotaNotes;
 import dev.vitrine.ui.stage.client.StaleBadge;
 import dev.vitrine.ui.stage.content.ClientColours;
@@ -52,6 +53,9 @@ record GridMembers(
         Highlight highlight,
         SignRules rules,
         TextMeasure measure) {
+
+    /// A card of more members only counts them.
+    private static final int NAMED_MAX = 3;
 
     Member of(StageClient client) {
         ClientView view = client.view();
@@ -107,6 +111,7 @@ record GridMembers(
                                                 other.meaning().sign() == note.meaning().sign()))
                         .toList()
                         .forEach(own::add);
+        new HeldRecords(content, contents, client).note().ifPresent(own::add);
         GroupView group = client.group();
         if (group != null
                 && client.member() != null
@@ -244,14 +249,47 @@ record GridMembers(
     }
 
     /// The members of a share group read a partition together, so they have one card.
-    static @Nullable Member owner(GroupHead head, List<Member> members) {
+    @Nullable Member owner(GroupHead head, List<Member> members) {
+        boolean isLesson = content.options().isLesson();
         if (members.size() <= 1) {
             return members.isEmpty() ? null : members.getFirst();
         }
         String names = members.stream().map(Member::name).collect(Collectors.joining(", "));
+        String id =
+                members.stream().map(each -> each.element().id()).collect(Collectors.joining("+"));
+        List<Subject> about = new ArrayList<>(List.of(new Subject.OfGroup(head.name())));
+        List<Note> notes = new ArrayList<>();
+        for (Member member : members) {
+            if (member.element().value() instanceof SignMeaning meaning) {
+                about.addAll(meaning.about());
+            }
+            member.notes().stream()
+                    .filter(note -> isLesson && note.look() != Look.QUIET)
+                    .forEach(note ->
+                            notes.add(
+                                    Note.of(
+                                                    note.id() + "-of-" + id,
+                                                    note.look(),
+                                                    note.meaning(),
+                                                    member.name() + ": " + note.forms().getFirst(),
+                                                    member.name() + ": " + note.forms().getLast())
+                                            .named(note.isNamed())));
+        }
+        // The log says who holds which record, and the card has no line for each.
+        List<Note> holds =
+                notes.stream().filter(note -> note.meaning().sign() == Sign.HOLDS).toList();
+        if (holds.size() > 1) {
+            notes.removeAll(holds);
+            notes.add(
+                    content.note(
+                            "holds-" + id,
+                            Look.FILLED_PILL,
+                            new SignMeaning(Sign.HOLDS, about, null, head.ink()),
+                            say("%s of them hold records", holds.size())));
+        }
         DrawnElement element =
                 new DrawnElement(
-                        "members-" + head.name(),
+                        "members-" + head.name() + (isLesson ? "-" + id : ""),
                         DrawnElement.Role.MEMBER,
                         names,
                         "OWNS",
@@ -259,12 +297,14 @@ record GridMembers(
                         GridReaders.NOWHERE,
                         new Subject.OfGroup(head.name()));
         return new Member(
-                say("%s {member|members}", members.size()),
-                element,
+                isLesson && members.size() <= NAMED_MAX
+                        ? names
+                        : say("%s {member|members}", members.size()),
+                isLesson ? element.with(new SignMeaning(null, about, null, head.ink())) : element,
                 true,
                 false,
                 false,
-                List.of(),
+                notes,
                 null);
     }
 }

@@ -31,6 +31,7 @@ import dev.vitrine.ui.stage.content.RecordContents;
 import dev.vitrine.ui.stage.content.StageClient;
 import dev.vitrine.ui.stage.content.StageContent;
 import dev.vitrine.ui.stage.content.Traces;
+import dev.vitrine.ui.stage.rule.RightsRule;
 import dev.vitrine.ui.stage.rule.SignRules;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.workload.ConsumerPlan;
@@ -152,7 +153,7 @@ record GridReaders(
         for (PartitionView partition : content.partitions()) {
             TopicPartition id = partition.id();
             if (topics.contains(id.topic())) {
-                Member owner = GridMembers.owner(head, owners.getOrDefault(id, List.of()));
+                Member owner = members().owner(head, owners.getOrDefault(id, List.of()));
                 rows.put(
                         id,
                         readings().of(head, about, partition, owner, lags.get(id), former.get(id)));
@@ -169,7 +170,12 @@ record GridReaders(
                 head.element(NOWHERE),
                 isSelected || content.names(subject) ? Integer.MAX_VALUE : rank,
                 isSelected,
-                group == null ? List.of() : ofGroup(group, about, ink),
+                Stream.concat(
+                                RightsRule.ofGroup(content, name).stream(),
+                                group == null
+                                        ? Stream.empty()
+                                        : ofGroup(group, about, ink).stream())
+                        .toList(),
                 clients.stream().map(StageClient::name).toList(),
                 rows,
                 spare);

@@ -69,11 +69,11 @@ record GridRoles(Replication replication) {
         if (!isShown) {
             return List.of();
         }
-        // The minimum matters once the next failure can stop the writing.
+        // The minimum matters once the next failure can stop the writing, or a text names it.
         return replication.explainsMinimum()
-                        && inSync < all
                         && replication.minimum() > 1
-                        && inSync <= replication.minimum()
+                        && ((inSync < all && inSync <= replication.minimum())
+                                || (isr.isNamed() && content().wantsSetting("min.insync.replicas")))
                 ? List.of(
                         isr,
                         note(

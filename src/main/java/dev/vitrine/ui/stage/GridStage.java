@@ -69,25 +69,11 @@ final class GridStage implements Arrangement {
     /// The signs that only the cards have. A chapter that refers to one of them gets the cards.
     private static final Set<Sign> ONLY_ON_CARDS =
             EnumSet.of(
-                    Sign.TIMES,
                     Sign.DATABASE,
                     Sign.EPOCH_RECORDS,
                     Sign.CHANGED_LOG,
-                    Sign.UNREAD,
-                    Sign.LOCKED,
-                    Sign.HOLDS,
-                    Sign.ACCEPTED,
-                    Sign.AVAILABLE,
-                    Sign.ARCHIVED,
-                    Sign.DELIVERIES,
-                    Sign.USER,
-                    Sign.ACL,
-                    Sign.OUT_OF_DATE,
-                    Sign.SIZE_LIMIT,
                     Sign.ORDER,
                     Sign.TABLE,
-                    Sign.SEGMENT,
-                    Sign.ACTIVE_SEGMENT,
                     Sign.INTERNAL_TOPIC,
                     Sign.BATCH_BYTES,
                     Sign.READERS,
@@ -113,7 +99,21 @@ final class GridStage implements Arrangement {
                     Sign.FAILURE,
                     Sign.DEAD_LETTER,
                     Sign.MOVED,
-                    Sign.KEY_ORDER);
+                    Sign.KEY_ORDER,
+                    Sign.TIMES,
+                    Sign.UNREAD,
+                    Sign.LOCKED,
+                    Sign.ACCEPTED,
+                    Sign.AVAILABLE,
+                    Sign.ARCHIVED,
+                    Sign.DELIVERIES,
+                    Sign.ACL,
+                    Sign.OUT_OF_DATE,
+                    Sign.LATEST,
+                    Sign.TOMBSTONE,
+                    Sign.DELETED,
+                    Sign.SEGMENT,
+                    Sign.ACTIVE_SEGMENT);
 
     private static final double TOP = 12;
     private static final double LAST_LINE = 32;

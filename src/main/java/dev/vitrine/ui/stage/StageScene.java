@@ -215,6 +215,11 @@ final class StageScene implements GridScene {
     }
 
     @Override
+    public boolean showsDeleted() {
+        return content.chapterNames(Sign.DELETED, Sign.MISSED);
+    }
+
+    @Override
     public boolean explains(Term term) {
         return content.options().explains(term);
     }
@@ -253,7 +258,10 @@ final class StageScene implements GridScene {
                 || content.options().references().isEmpty()) {
             return Optional.empty();
         }
-        long from = Math.max(log.logStartOffset(), log.logEndOffset() - SEARCHED_RECORDS_MAX);
+        long from =
+                Math.max(
+                        showsDeleted() ? 0 : log.logStartOffset(),
+                        log.logEndOffset() - SEARCHED_RECORDS_MAX);
         OffsetWindow window = new OffsetWindow(0, 1, from, SEARCHED_RECORDS_MAX);
         LogRow row = row(leader, partition, log, window);
         return rules.ofReplica(partition, leader.id(), row, row.cells(window)).stream()
@@ -326,7 +334,8 @@ final class StageScene implements GridScene {
                 hue(partition.id()),
                 truncations(partition, log),
                 hasMark ? List.of(LogMark.HIGH_WATERMARK) : List.of(),
-                needsRecords ? contents : null);
+                needsRecords ? contents : null,
+                content.options().isLesson() && StageLogs.isCompacted(content, partition));
     }
 
     @Override

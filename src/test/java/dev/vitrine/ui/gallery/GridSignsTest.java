@@ -358,7 +358,7 @@ class GridSignsTest extends GridLesson {
         assertThat(advice(lag)).startsWith("What it names does not exist at this moment");
 
         script.topic("bills", Collections.nCopies(40, List.of(1, 2, 3)));
-        assertThat(advice(refer(Sign.SEGMENT, null)))
+        assertThat(advice(refer(Sign.EPOCH_RECORDS, null)))
                 .startsWith("This cluster needs the grid, which lacks this sign.");
     }
 

@@ -67,7 +67,17 @@ final class OrdinaryLessonsTest {
 
     @Test
     void aKeyThatMovedShowsItsNewRemainderAndTheValues() throws InterruptedException {
-        assertThat(texts("parcel-keys")).contains("hash of the key ÷ 4", "was 0", "delivered");
+        assertThat(texts("parcel-keys")).contains("hash of the key ÷ 4", "(was 0)", "delivered");
+    }
+
+    @Test
+    void aTopicAndAGroupShowTheirAcls() throws InterruptedException {
+        assertThat(texts("onboard-a-team"))
+                .contains(
+                        "ACLs of the topic: svc-crm may Write, svc-marketing may Read",
+                        "no ACL",
+                        "refused: no right on group",
+                        "logged in as svc-marketing");
     }
 
     @Test

@@ -14,6 +14,7 @@ import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.run.RecordRow;
 import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.log.RecordText;
+import dev.vitrine.ui.sign.Note;
 import dev.vitrine.ui.stage.content.ClientColours;
 import dev.vitrine.ui.stage.content.RecordContents;
 import dev.vitrine.ui.stage.content.StageClient;
@@ -24,12 +25,17 @@ import java.util.List;
 import java.util.Optional;
 
 /// Says on the card of a share group's member which records it holds.
-record HeldRecords(StageContent content, RecordContents contents, StageClient client) {
+public record HeldRecords(StageContent content, RecordContents contents, StageClient client) {
     /// A record with a longer name is called by its offset.
     private static final int NAME_CHARS_MAX = 8;
 
     /// For lessons: `holds Ann`.
     Optional<CardBadge> pill() {
+        return note().map(note ->
+                CardBadge.pill(note.id(), note.forms().getFirst(), true, note.meaning()));
+    }
+
+    public Optional<Note> note() {
         List<SharedPartition> held = held();
         if (held.isEmpty() || content.options().showsInternals()) {
             return Optional.empty();
@@ -48,7 +54,11 @@ record HeldRecords(StageContent content, RecordContents contents, StageClient cl
                         new Subject.OfClient(client.name()),
                         new Subject.OfGroup(client.groupName()));
         return Optional.of(
-                CardBadge.pill("holds-" + client.name(), say("holds %s", what), true, meaning));
+                content.note(
+                        "holds-" + client.name(),
+                        Note.Look.FILLED_PILL,
+                        meaning,
+                        say("holds %s", what)));
     }
 
     /// For free play, from the longest to the shortest: `holds 4–7 · delivery 2`.

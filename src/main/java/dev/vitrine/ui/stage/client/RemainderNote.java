@@ -66,7 +66,7 @@ record RemainderNote(NoteOnCard note, Ink ink, RecordContents contents) {
                         ? List.of()
                         : List.of(
                                 new CardPart.Span(
-                                        say("was %s", former.partition()),
+                                        say("(was %s)", former.partition()),
                                         TextStyle.BODY,
                                         Ink.WARNING_TEXT));
         double room = CardNote.inner(note.width());
@@ -75,8 +75,7 @@ record RemainderNote(NoteOnCard note, Ink ink, RecordContents contents) {
             return whole;
         }
         // All keys are cut at the same letter, so digits count as wide ones.
-        CardPart.Span widest = new CardPart.Span("→ 44", TextStyle.STRONG, hue);
-        double left = room - line(List.of(widest), was).width(note.drawing());
+        double left = room - note.drawing().width(" → 4 " + say("(was %s)", 4), TextStyle.STRONG);
         String fitted =
                 line(List.of(name, result), was).width(note.drawing()) <= room
                         ? key

@@ -168,7 +168,13 @@ public record Readings(Reader reader, List<Cell> cells) {
         if (step.goesBack() || !(step.isRestart() || step.changesMember())) {
             return false;
         }
-        return reader.committed() >= step.after().offset()
+        // Records between the two that are out of view may have been deleted.
+        boolean isKnown =
+                step.after().offset() == step.before().offset() + 1
+                        || cells.stream()
+                                .anyMatch(cell -> cell.offset() <= step.before().offset() + 1);
+        return isKnown
+                && reader.committed() >= step.after().offset()
                 && !passesDeleted(step)
                 && (!skips(step) || reader.commitsFirst());
     }

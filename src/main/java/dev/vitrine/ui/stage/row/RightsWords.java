@@ -126,10 +126,7 @@ public record RightsWords(DrawingBuilder drawing, StageContent content) {
         if (removed != null
                 && removed.covers(AclRule.TOPIC, id.topic())
                 && content.options().isLesson()) {
-            all.add(
-                    new Words(
-                            say("removed: %s", named(List.of(removed)).getFirst().text()),
-                            Ink.WARNING_TEXT));
+            all.add(new Words(say("removed: %s", of(removed)), Ink.WARNING_TEXT));
         }
         for (int i = 0; i < all.size() && width(all.subList(0, i + 1)) <= room; i++) {
             Words each = all.get(i);
@@ -164,14 +161,15 @@ public record RightsWords(DrawingBuilder drawing, StageContent content) {
 
     private static List<Words> named(List<AclRule> acls) {
         return acls.stream()
-                .map(acl ->
-                        new Words(
-                                say(
-                                        acl.allows() ? "%s may %s" : "%s may not %s",
-                                        acl.user(),
-                                        AclRule.wordOf(acl.operation())),
-                                acl.allows() ? Ink.GOOD_TEXT : Ink.DANGER_TEXT))
+                .map(acl -> new Words(of(acl), acl.allows() ? Ink.GOOD_TEXT : Ink.DANGER_TEXT))
                 .toList();
+    }
+
+    public static String of(AclRule acl) {
+        return say(
+                acl.allows() ? "%s may %s" : "%s may not %s",
+                acl.user(),
+                AclRule.wordOf(acl.operation()));
     }
 
     private CardPart pill(String id, String text, SignMeaning meaning, double width) {

@@ -3,7 +3,6 @@ package dev.vitrine.ui.stage.row;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.event.DeliveryState;
-import dev.vitrine.event.ShareChange;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.projection.snapshot.ShareSpan;
@@ -21,6 +20,7 @@ import dev.vitrine.ui.model.TransactionPart;
 import dev.vitrine.ui.stage.content.CellRun;
 import dev.vitrine.ui.stage.content.ClientColours;
 import dev.vitrine.ui.stage.content.ReaderRoom;
+import dev.vitrine.ui.stage.content.ShareState;
 import dev.vitrine.ui.stage.content.StageContent;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
@@ -148,8 +148,12 @@ record ShareMarks(SignLines lines, StageContent content, GroupView group) {
             return;
         }
         pill(top, span, say(span.word()));
-        write(at(line + 1, run), ink(span), lines.track().on(), byWhom(span));
-        describe(sign(span), ink(span), top.union(at(line + 1, run)), run);
+        write(
+                at(line + 1, run),
+                state(span).ink(),
+                lines.track().on(),
+                state(span).byWhom(content.options().names()));
+        describe(state(span).sign(), state(span).ink(), top.union(at(line + 1, run)), run);
         if (content.options().explains(Term.DELIVERY_COUNT)) {
             Ink ink = span.deliveries() > 1 ? Ink.WARNING_TEXT : Ink.MUTED;
             write(
@@ -174,25 +178,11 @@ record ShareMarks(SignLines lines, StageContent content, GroupView group) {
             } else {
                 pill(box, span, word);
             }
-            describe(sign(span), ink(span), box, run);
+            describe(state(span).sign(), state(span).ink(), box, run);
             if (span.deliveries() > 1) {
-                describe(Sign.DELIVERIES, ink(span), box, run);
+                describe(Sign.DELIVERIES, state(span).ink(), box, run);
             }
         }
-    }
-
-    /// Only a member that holds or has finished the records is named.
-    private String byWhom(ShareSpan span) {
-        return switch (span.state()) {
-            case ACQUIRED, ACKNOWLEDGED -> lines.nameOf(span.client());
-            case AVAILABLE -> say("again");
-            case ARCHIVED ->
-                    span.change() == null
-                            ? ""
-                            : span.change() == ShareChange.REJECTED
-                                    ? say("rejected")
-                                    : say("at limit");
-        };
     }
 
     private Box at(int line, CellRun<ShareSpan> run) {
@@ -200,7 +190,7 @@ record ShareMarks(SignLines lines, StageContent content, GroupView group) {
     }
 
     private void pill(Box box, ShareSpan span, String... forms) {
-        Ink ink = ink(span);
+        Ink ink = state(span).ink();
         boolean isFilled = span.isLocked() || span.state() == DeliveryState.ARCHIVED;
         Tint fill = Tint.of(isFilled ? ink : Ink.CARD);
         Shape.Dash dash =
@@ -227,22 +217,8 @@ record ShareMarks(SignLines lines, StageContent content, GroupView group) {
         }
     }
 
-    private Ink ink(ShareSpan span) {
-        return switch (span.state()) {
-            case ACQUIRED -> ClientColours.ink(group);
-            case ACKNOWLEDGED -> Ink.GOOD_TEXT;
-            case AVAILABLE -> Ink.WARNING_TEXT;
-            case ARCHIVED -> Ink.DANGER_TEXT;
-        };
-    }
-
-    private static Sign sign(ShareSpan span) {
-        return switch (span.state()) {
-            case ACQUIRED -> Sign.LOCKED;
-            case ACKNOWLEDGED -> Sign.ACCEPTED;
-            case AVAILABLE -> Sign.AVAILABLE;
-            case ARCHIVED -> Sign.ARCHIVED;
-        };
+    private ShareState state(ShareSpan span) {
+        return new ShareState(group, span);
     }
 
     private void describe(Sign sign, Ink ink, Box box, CellRun<ShareSpan> run) {

@@ -156,7 +156,7 @@ public record StageLogs(
         long to = drawn.track().window().to();
         if (boxes != null) {
             boolean isCompacted =
-                    isCompacted(partition) && content.options().explains(Term.COMPACTION);
+                    isCompacted(content, partition) && content.options().explains(Term.COMPACTION);
             SegmentBoxes segments =
                     new SegmentBoxes(
                             drawn.row(), drawn.track(), boxes.y(), boxes.bottom(), isCompacted);
@@ -191,7 +191,7 @@ public record StageLogs(
                 : say("the oldest, by retention");
     }
 
-    private boolean isCompacted(PartitionView partition) {
+    public static boolean isCompacted(StageContent content, PartitionView partition) {
         return content.topics().stream()
                 .filter(topic -> topic.name().equals(partition.id().topic()))
                 .anyMatch(topic ->
@@ -232,7 +232,7 @@ public record StageLogs(
                 truncation(partition, log, window, hasLinesBelow),
                 marks,
                 needsRecords ? contents : null,
-                isCompacted(partition));
+                isCompacted(content, partition));
     }
 
     /// The high watermark of a stopped broker is out of date, so the leader's log decides.

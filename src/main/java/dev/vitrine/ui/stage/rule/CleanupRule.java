@@ -59,6 +59,18 @@ final class CleanupRule implements SignRule {
 
     private static void compacted(ShownReplica replica, LogRow row, List<Cell> cells, Notes notes) {
         Set<Long> outOfDate = row.outOfDate(cells);
+        if (notes.content().isGrid()) {
+            // The cards have these words on the cells.
+            Note old =
+                    replica.note(
+                            Sign.OUT_OF_DATE,
+                            Ink.MUTED,
+                            Look.BRACKET,
+                            say("out of date"),
+                            say("old"));
+            Notes.runs(cells, cell -> outOfDate.contains(cell.offset()) ? old : null)
+                    .forEach(notes::add);
+        }
         Note latest = replica.note(Sign.LATEST, Ink.GOOD_TEXT, Look.BAR, say("latest"));
         Notes.runs(
                         cells,

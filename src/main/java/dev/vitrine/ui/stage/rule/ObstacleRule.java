@@ -2,6 +2,7 @@ package dev.vitrine.ui.stage.rule;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.event.AclRule;
 import dev.vitrine.event.Event;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.projection.snapshot.Denial;
@@ -38,13 +39,17 @@ final class ObstacleRule implements SignRule {
         if (denial != null) {
             SignMeaning meaning = SignMeaning.of(Sign.REFUSED, Ink.DANGER_TEXT, subject);
             String whole = say(denial.message());
+            List<String> forms = new ArrayList<>(briefly(denial));
+            // A lesson's sentence says the rest.
+            if (!content.isGrid() || !content.options().isLesson()) {
+                forms.addFirst(whole);
+            }
             notes.add(
                     Note.of(
                                     "refused-" + client.name(),
                                     Look.FILLED_PILL,
                                     meaning,
-                                    whole,
-                                    say("refused"))
+                                    forms.toArray(String[]::new))
                             .withTip(whole));
         }
         List<Exchange> own =
@@ -57,6 +62,16 @@ final class ObstacleRule implements SignRule {
         } else {
             exchange(own.getLast(), notes);
         }
+    }
+
+    private static List<String> briefly(Denial denial) {
+        return switch (denial) {
+            case Denial.OfLogin _ -> List.of(say("login failed"), say("refused"));
+            case Denial.OfRight right when right.resourceType().equals(AclRule.GROUP) ->
+                    List.of(say("refused: no right on group"), say("refused"));
+            case Denial.OfRight right ->
+                    List.of(say("refused: may not %s", right.right()), say("refused"));
+        };
     }
 
     private static void exchange(Exchange last, Notes notes) {

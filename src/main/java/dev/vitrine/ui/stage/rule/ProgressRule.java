@@ -55,6 +55,9 @@ final class ProgressRule implements SignRule {
             if (showsLag) {
                 waiting(replica, group, hasTopics ? Look.FRAME : Look.BRACKET, notes);
             }
+            if (content.isGrid()) {
+                unread(replica, group, notes);
+            }
             if (hasLine && isNamed(replica, group, notes, Sign.RESET)) {
                 reset(replica, group.reader(), notes);
             }
@@ -132,6 +135,19 @@ final class ProgressRule implements SignRule {
                                         ? forms.toArray(String[]::new)
                                         : new String[] {""})
                         .before(reader.committed()));
+    }
+
+    private static void unread(ShownReplica replica, Readings group, Notes notes) {
+        Reader reader = group.reader();
+        Note words =
+                replica.note(
+                        "unread-" + reader.group().name(),
+                        reader.meaning(Sign.UNREAD, Ink.WARNING_TEXT, replica.subject()),
+                        Look.BRACKET,
+                        say("committed, but not done"),
+                        say("not done"));
+        Notes.runs(group.cells(), cell -> group.isOnlyCommitted(cell) ? words : null)
+                .forEach(notes::addIfNamed);
     }
 
     private static void reset(ShownReplica replica, Reader reader, Notes notes) {

@@ -25,6 +25,7 @@ import dev.vitrine.ui.stage.content.Readings;
 import dev.vitrine.ui.stage.content.StageContent;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.workload.ShownConsumer;
+import dev.vitrine.workload.ledger.GroupPosition.Read;
 import dev.vitrine.workload.ledger.RecordFate;
 import dev.vitrine.workload.ledger.RecordId;
 
@@ -145,6 +146,31 @@ final class ReadingRule implements SignRule {
         Notes.runs(group.cells(), cell -> copied(replica, reader, cell, notes)).forEach(notes::add);
         CellRun.of(group.cells(), cell -> isMissed(replica, cell, reader, notes) ? true : null)
                 .forEach(run -> missed(replica, reader, run.from(), run.to(), notes));
+        if (notes.content().isGrid()
+                && group.cells().stream()
+                        .noneMatch(cell -> isMissed(replica, cell, reader, notes))) {
+            missedOutOfView(replica, reader, notes);
+        }
+    }
+
+    private static void missedOutOfView(ShownReplica replica, Reader reader, Notes notes) {
+        long start = Objects.requireNonNull(replica.log()).logStartOffset();
+        long read =
+                reader.reads().stream()
+                        .mapToLong(Read::offset)
+                        .filter(offset -> reader.knownFrom() <= offset && offset < start)
+                        .distinct()
+                        .count();
+        if (reader.knownFrom() < start - read) {
+            notes.addIfNamed(
+                    replica.note(
+                                    "missed-" + reader.group().name(),
+                                    reader.meaning(Sign.MISSED, Ink.DANGER_TEXT, replica.subject()),
+                                    Look.FILLED_PILL,
+                                    say("%s never read", start - read - reader.knownFrom()),
+                                    say("missed"))
+                            .before(start));
+        }
     }
 
     /// A partition with records, or the first one of an empty topic.
@@ -185,6 +211,9 @@ final class ReadingRule implements SignRule {
                             "left-out-" + group,
                             meaning,
                             Look.BAR,
+                            isOneOfSeveral
+                                    ? say("not read by %s", content.nameOf(group))
+                                    : say("not read"),
                             say("not read"),
                             content.joinsBrokers() || content.options().refersTo(meaning)
                                     ? say("not read")

@@ -32,6 +32,9 @@ public record SignRules(StageContent content, RecordContents contents) {
                     new ProgressRule(),
                     new BatchRule(),
                     new CleanupRule(),
+                    new StorageRule(),
+                    new ShareRule(),
+                    new RightsRule(),
                     new TopicRule(),
                     new AddressRule(),
                     new ObstacleRule());

@@ -1,0 +1,54 @@
+package dev.vitrine.ui.gallery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.Reference;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.projection.snapshot.Snapshot.Range;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.ui.stage.content.NamedElements;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+import java.util.Set;
+
+/// What the grid says about segments, deleted records and compaction.
+class GridStorageTest extends GridLesson {
+    private static final Subject FIRST = new Subject.OfPartition("orders", 0);
+
+    private List<String> texts(Reference reference) {
+        playChapterWithoutBrokers();
+        return NamedElements.of(reference, draw().elements()).elements().stream()
+                .map(DrawnElement::text)
+                .toList();
+    }
+
+    @Test
+    void deletedRecordsKeepTheirOffsets() {
+        records.compacted(Set.of(4L, 5L), Set.of());
+
+        assertThat(texts(refer(Sign.DELETED, null, FIRST))).containsExactly("deleted");
+        Box first = element("cell-orders-0@1-4").bounds();
+        assertThat(element("removed-orders-0@1-4").bounds().x()).isEqualTo(first.x());
+    }
+
+    @Test
+    void recordsHaveTheirTimes() {
+        assertThat(texts(refer(Sign.TIMES, new Range(8, 10), FIRST)))
+                .containsExactly("09:00", "09:00");
+    }
+
+    @Test
+    void aGroupDoesNotContinueAtItsCommitAfterRecordsThatAreOutOfView() {
+        script.grow("orders", 0, 90);
+        script.commit("kitchen", new TopicPartition("orders", 0), 100);
+        records.reads("kitchen", "ben", 0, 2).reads("kitchen", "ann", 96, 100);
+
+        assertThat(texts(refer(Sign.CONTINUED, null, FIRST)))
+                .containsExactly("ann took over at 96");
+    }
+}
