@@ -76,6 +76,13 @@ public final class TakenPlaces {
         return at(box, box, false).stream().noneMatch(each -> each.shape instanceof Shape.Label);
     }
 
+    /// Whether some words are written there already.
+    public boolean hasText(Box box, String text) {
+        return at(box, box, false).stream()
+                .anyMatch(each ->
+                        each.shape instanceof Shape.Label label && label.text().equals(text));
+    }
+
     /// Whether a mark can lie on a wire there: it would cover nothing but lines.
     public boolean hasOnlyLines(Box box) {
         return at(withAir(box), box, false).stream()

@@ -351,6 +351,8 @@ final class ReplicaCells {
                 };
         ReplicaView log = partition.log(node.id());
         String number = log == null || isDot ? "" : grouped(log.logEndOffset());
+        // Beside records, a bare number would look like one more of them.
+        number = scene.joinsBrokers() && !number.isEmpty() ? say("end %s", number) : number;
         words(scene.notes(node, partition, null, List.of()), number, box, ink, fill);
     }
 

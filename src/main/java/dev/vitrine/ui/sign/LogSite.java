@@ -70,7 +70,12 @@ public record LogSite(LogDrawing log, List<Box> names, List<Box> lines, Map<Stri
                                 x,
                                 cells.y(),
                                 x,
-                                cells.bottom() + (hasLineBelow ? 2 * GAP : FRAME),
+                                cells.bottom()
+                                        + (hasLineBelow
+                                                ? 2 * GAP
+                                                : note.look() == Note.Look.FILLED_PILL
+                                                        ? GAP
+                                                        : FRAME),
                                 Detail.NAMED.gap(),
                                 Tint.of(note.meaning().ink())));
         List<Place> places = new ArrayList<>();
@@ -118,6 +123,10 @@ public record LogSite(LogDrawing log, List<Box> names, List<Box> lines, Map<Stri
             // A line of the ground keeps the frame apart from dark cells.
             track.drawing().add(new Shape.Plate(cells, 5, null, track.on(), 1.5, Shape.Dash.SOLID));
             if (note.forms().getFirst().isEmpty()) {
+                return;
+            }
+            if (isValue && placer.taken().hasText(cells, note.forms().getFirst())) {
+                track.drawing().add(note.element(note.forms().getFirst(), cells));
                 return;
             }
             // Words after the high watermark would seem to mean the records that come there.

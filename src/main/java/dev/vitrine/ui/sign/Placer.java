@@ -20,6 +20,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
 /// Gives each sign of the stage a free place. It serves first those that a text refers to, and then
@@ -188,7 +189,7 @@ public final class Placer {
             if (write(note, text, full, places, cells)
                     || (cells != null
                             && look.isBracket()
-                            && write(note, text, width, along(cells, places), cells))) {
+                            && write(note, text, width, along(cells, places, look), cells))) {
                 return;
             }
         }
@@ -206,20 +207,20 @@ public final class Placer {
                 <= cells.width() + (look == Look.BAR ? 3 : look == Look.BRACKET ? -2 : -6) * GAP;
     }
 
-    private static List<Place> along(Box cells, List<Place> places) {
-        return places.stream()
-                .map(place ->
-                        new Place(
-                                new Box(
-                                        cells.x(),
-                                        place.line().y(),
-                                        cells.width(),
-                                        place.line().height()),
-                                cells.centreX(),
-                                0.5,
-                                false,
-                                place.on()))
-                .toList();
+    /// An arrow without one of its ends would seem to mean fewer records.
+    private List<Place> along(Box cells, List<Place> places, Look look) {
+        List<Place> parts = new ArrayList<>();
+        for (Place place : places) {
+            Box part = new Box(cells.x(), place.line().y(), cells.width(), place.line().height());
+            boolean hasEnds =
+                    DoubleStream.of(part.x() + 2 * GAP, part.right() - 3 * GAP)
+                            .allMatch(x ->
+                                    taken.in(new Box(x, part.centreY() - 1, GAP, 2)).isEmpty());
+            if (look == Look.BRACKET || (hasEnds && part.width() > BEYOND_WIDTH_MAX)) {
+                parts.add(new Place(part, cells.centreX(), 0.5, false, place.on()));
+            }
+        }
+        return parts;
     }
 
     /// @return whether one of the places had room

@@ -89,7 +89,6 @@ record GridMembers(
                                     Look.STRONG,
                                     SignMeaning.of(Sign.FAILURE, Ink.DANGER_TEXT, about.getFirst()),
                                     say("could not process a record"),
-                                    say("bad record"),
                                     say("failed")))
                     .filter(Note::isNamed)
                     .forEach(failure -> {

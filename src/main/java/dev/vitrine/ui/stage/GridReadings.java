@@ -170,7 +170,9 @@ record GridReadings(StageContent content, RecordContents contents) {
                                 "reset" + at,
                                 Look.PILL,
                                 new SignMeaning(Sign.RESET, about, null, ink),
-                                say("before the reset: %s", from),
+                                say(
+                                        "reset from %s to %s",
+                                        from, grouped(readings.reader().committed())),
                                 say("before: %s", from)));
             }
         }

@@ -152,6 +152,18 @@ record GridRoles(Replication replication) {
                                 say("copies")));
             }
         }
+        if (!node.isUp()
+                && !partition.isr().contains(node.id())
+                && content().names(Sign.REPLICA_LIST)
+                && content().names(Sign.ISR)) {
+            always.add(
+                    note(
+                            "not-in-sync" + at,
+                            Look.FILLED_PILL,
+                            SignMeaning.of(Sign.NOTE, Ink.WARNING_TEXT, replica),
+                            say("a replica, but not in sync"),
+                            say("out of sync")));
+        }
         if (node.faults().wiped() && partition.log(node.id()) == null) {
             always.add(
                     note(

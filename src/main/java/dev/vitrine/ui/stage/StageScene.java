@@ -37,6 +37,7 @@ import dev.vitrine.ui.stage.content.Highlight;
 import dev.vitrine.ui.stage.content.RecordContents;
 import dev.vitrine.ui.stage.content.Replication;
 import dev.vitrine.ui.stage.content.StageContent;
+import dev.vitrine.ui.stage.content.StepNeeds;
 import dev.vitrine.ui.stage.geometry.LogScroll;
 import dev.vitrine.ui.stage.geometry.RecordMeasures;
 import dev.vitrine.ui.stage.row.OffsetPlaces;
@@ -148,7 +149,7 @@ final class StageScene implements GridScene {
                                     content.outlook().consumers().stream()
                                             .filter(plan ->
                                                     plan.topics().contains(topic.name())
-                                                            && content.outlook().names(plan))
+                                                            && willBeShown(plan))
                                             .map(ConsumerPlan::group)
                                             .distinct()
                                             .count());
@@ -158,11 +159,19 @@ final class StageScene implements GridScene {
                 content.outlook().consumers().stream()
                         .filter(plan ->
                                 plan.topics().stream().anyMatch(content::isShown)
-                                        && content.outlook().names(plan))
+                                        && willBeShown(plan))
                         .map(ConsumerPlan::group)
                         .distinct()
                         .count();
         return groups == 2 ? 2 : least;
+    }
+
+    /// Whether the chapter names a consumer, acts on it, or compares its group with another.
+    private boolean willBeShown(ConsumerPlan plan) {
+        StepNeeds needs = content.needs();
+        return content.outlook().names(plan)
+                || (needs != null && needs.ofChapter().contains(new Subject.OfClient(plan.name())))
+                || content.outlook().comparesGroups();
     }
 
     @Override

@@ -110,7 +110,7 @@ public final class CannedRecords implements RecordContents.Fixed {
                 "",
                 producerId(offset),
                 control(offset),
-                control(offset) == null ? id : null);
+                control(offset) == null && !tombstones.contains(offset) ? id : null);
     }
 
     private long producerId(long offset) {

@@ -245,7 +245,7 @@ class ConsumerSignsTest {
                         "ann",
                         new Reason.ClientFailed("ProcessingException", "")));
         assertThat(texts(Sign.FAILURE))
-                .containsExactlyInAnyOrder("failed on “???”", "could not process a record");
+                .containsExactlyInAnyOrder("failed here", "could not process a record");
 
         script.pass(100);
         script.consumer("ben", "orders", "kitchen");

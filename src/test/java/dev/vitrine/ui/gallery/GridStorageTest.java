@@ -37,6 +37,13 @@ class GridStorageTest extends GridLesson {
     }
 
     @Test
+    void aTombstoneIsReadLikeOtherRecords() {
+        records.compacted(Set.of(), Set.of(4L)).reads("kitchen", "ann", 0, 10);
+
+        assertThat(texts(refer(Sign.READ, null, FIRST))).containsExactly("read by ann");
+    }
+
+    @Test
     void recordsHaveTheirTimes() {
         assertThat(texts(refer(Sign.TIMES, new Range(8, 10), FIRST)))
                 .containsExactly("09:00", "09:00");

@@ -109,6 +109,17 @@ class SharedColumnTest extends GridLesson {
     }
 
     @Test
+    void theAuthorLearnsThatTheRowsAreTooLow() {
+        script.topic("bills", Collections.nCopies(9, List.of(1, 2, 3)));
+        Reference twice = refer(Sign.TWICE, null);
+        playChapterWithoutBrokers(new Subject.OfTopic("orders"), new Subject.OfTopic("bills"));
+
+        List<DrawnElement> all = draw().elements();
+        assertThat(NamedElements.of(twice, all).advice(all))
+                .contains("The rows are too low for words");
+    }
+
+    @Test
     void theButtonOfATurnCoversNoRecord() {
         script.topic("bills", Collections.nCopies(3, List.of(1, 2, 3)));
         turn.add(new Action.CrashClient("ben"));

@@ -46,7 +46,7 @@ final class OrdinaryLessonsTest {
                 .contains(
                         "1. process, 2. commit",
                         "then committed 1",
-                        "failed on “total=N/A”",
+                        "failed on the value “total=N/A”",
                         "copy of supplier-invoices-1, offset 1: “total=N/A”");
     }
 
@@ -78,6 +78,12 @@ final class OrdinaryLessonsTest {
                         "no ACL",
                         "refused: no right on group",
                         "logged in as svc-marketing");
+    }
+
+    @Test
+    void bothGroupsOfATopicStayWhereTheTextsReferToOne() throws InterruptedException {
+        assertThat(texts("money-transfer"))
+                .contains("reads only committed", "reads everything", "not read");
     }
 
     @Test

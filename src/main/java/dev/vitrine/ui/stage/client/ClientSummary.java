@@ -221,7 +221,11 @@ public record ClientSummary(
                                 .withTip(whole));
             }
         }
-        return notes.stream().filter(Note::isNamed).toList();
+        return notes.stream()
+                .filter(note ->
+                        note.isNamed()
+                                || content.implies(Objects.requireNonNull(note.meaning().sign())))
+                .toList();
     }
 
     private List<CardPart> aboutTransactionsAndWriting(

@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /// Shows on a producer's card how it computes the partition of each key that it has sent.
@@ -39,51 +40,64 @@ record RemainderNote(NoteOnCard note, Ink ink, RecordContents contents) {
                 .forEach(fate ->
                         firstPartitions.putIfAbsent(
                                 Objects.requireNonNull(fate.key()), fate.partition()));
-        firstPartitions.entrySet().stream()
-                .limit(KEYS_MAX)
-                .forEach(each ->
-                        lines.add(
-                                line(
+        List<Row> rows =
+                firstPartitions.entrySet().stream()
+                        .limit(KEYS_MAX)
+                        .map(each ->
+                                new Row(
                                         each.getKey(),
-                                        List.copyOf(firstPartitions.keySet()),
-                                        new TopicPartition(topic.name(), each.getValue()),
-                                        count)));
+                                        each.getValue(),
+                                        new TopicPartition(
+                                                topic.name(), KeyNumber.of(each.getKey()) % count)))
+                        .toList();
+        lines.addAll(lines(rows));
         return note.of(Sign.REMAINDER, ink, lines);
     }
 
-    /// `Ann 1234 → 0`. A key that has moved has its former partition, too. In a narrow note the
-    /// number goes first.
-    private CardPart line(String key, List<String> keys, TopicPartition former, int count) {
-        int number = KeyNumber.of(key);
-        TopicPartition id = new TopicPartition(former.topic(), number % count);
-        Ink hue = Ink.hueText(note.content().hue(id));
-        CardPart.Span name = new CardPart.Span(key, TextStyle.STRONG, Ink.TEXT);
-        CardPart.Span digits =
-                new CardPart.Span(Integer.toString(number), TextStyle.BODY, Ink.MUTED);
-        CardPart.Span result = new CardPart.Span("→ " + id.partition(), TextStyle.STRONG, hue);
-        List<CardPart.Span> was =
-                id.equals(former)
-                        ? List.of()
-                        : List.of(
-                                new CardPart.Span(
-                                        say("(was %s)", former.partition()),
-                                        TextStyle.BODY,
-                                        Ink.WARNING_TEXT));
-        double room = CardNote.inner(note.width());
-        CardPart.Line whole = line(List.of(name, digits, result), was);
-        if (whole.width(note.drawing()) <= room) {
-            return whole;
-        }
-        // All keys are cut at the same letter, so digits count as wide ones.
-        double left = room - note.drawing().width(" → 4 " + say("(was %s)", 4), TextStyle.STRONG);
-        String fitted =
-                line(List.of(name, result), was).width(note.drawing()) <= room
-                        ? key
-                        : note.drawing().fitName(key, keys, left, TextStyle.STRONG);
-        return line(List.of(new CardPart.Span(fitted, TextStyle.STRONG, Ink.TEXT), result), was);
+    private record Row(String key, int former, TopicPartition id) {}
+
+    /// All in the first form that fits. A long key gives up its number, and then all but its last
+    /// word.
+    private List<CardPart.Line> lines(List<Row> rows) {
+        UnaryOperator<String> lastWord = key -> key.replaceFirst("^.+[-_./](?=.)", "…");
+        boolean differ =
+                rows.stream().map(Row::key).map(lastWord).distinct().count() == rows.size();
+        List<CardPart.Line> plain = rows.stream().map(row -> line(row, row.key, false)).toList();
+        return Stream.of(
+                        rows.stream().map(row -> line(row, row.key, true)).toList(),
+                        plain,
+                        differ
+                                ? rows.stream()
+                                        .map(row -> line(row, lastWord.apply(row.key), false))
+                                        .toList()
+                                : plain)
+                .filter(lines ->
+                        lines.stream()
+                                .allMatch(line ->
+                                        line.width(note.drawing()) <= CardNote.inner(note.width())))
+                .findFirst()
+                .orElse(plain);
     }
 
-    private static CardPart.Line line(List<CardPart.Span> first, List<CardPart.Span> last) {
-        return new CardPart.Line(Stream.concat(first.stream(), last.stream()).toList());
+    /// `Ann 1234 → 0`, or `Ann → 0 (was 2)`.
+    private CardPart.Line line(Row row, String name, boolean hasNumber) {
+        List<CardPart.Span> spans = new ArrayList<>();
+        spans.add(new CardPart.Span(name, TextStyle.STRONG, Ink.TEXT));
+        if (hasNumber) {
+            spans.add(
+                    new CardPart.Span(
+                            Integer.toString(KeyNumber.of(row.key)), TextStyle.BODY, Ink.MUTED));
+        }
+        spans.add(
+                new CardPart.Span(
+                        "→ " + row.id.partition(),
+                        TextStyle.STRONG,
+                        Ink.hueText(note.content().hue(row.id))));
+        if (!hasNumber && row.former != row.id.partition()) {
+            spans.add(
+                    new CardPart.Span(
+                            say("(was %s)", row.former), TextStyle.BODY, Ink.WARNING_TEXT));
+        }
+        return new CardPart.Line(spans);
     }
 }

@@ -55,14 +55,22 @@ record TransactionWords(
                         CardBadge.pill("transaction-" + client.name(), text, true, meaning)));
     }
 
-    /// Only for a consumer that was told which to read.
+    /// For a consumer that was told which to read, and while the step is about that.
     List<CardPart> ofConsumer(Ink ink) {
         String level = client.settings().get(Forms.ISOLATION);
-        if (level == null || !content.options().explains(Term.READ_COMMITTED)) {
+        boolean isDefaultWanted =
+                client.inApp()
+                        && (content.implies(Sign.ISOLATION)
+                                || content.options()
+                                        .refersTo(
+                                                Sign.ISOLATION,
+                                                new Subject.OfClient(client.name())));
+        if ((level == null && !isDefaultWanted)
+                || !content.options().explains(Term.READ_COMMITTED)) {
             return List.of();
         }
         String text =
-                level.equals(Forms.ISOLATIONS.getLast())
+                Forms.ISOLATIONS.getLast().equals(level)
                         ? say("reads only committed")
                         : say("reads everything");
         List<CardPart> lines =

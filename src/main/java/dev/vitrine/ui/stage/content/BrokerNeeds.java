@@ -69,13 +69,28 @@ final class BrokerNeeds {
     /// A text may speak of the copies without a reference.
     private static final Pattern WORDS = Pattern.compile("(?i)brokers|repli[ck]|leader|follower");
 
+    /// These need a wide column, so a word alone does not bring the copies.
+    private static final Set<Sign> NEED_ROOM =
+            EnumSet.of(
+                    Sign.MARKER,
+                    Sign.ABORTED,
+                    Sign.LAST_STABLE_OFFSET,
+                    Sign.ACL,
+                    Sign.OUT_OF_DATE,
+                    Sign.SEGMENT);
+
     private BrokerNeeds() {}
 
     /// @param actions with those of earlier chapters, because a fault lasts
     static boolean exist(List<Step> steps, List<Reference> references, List<Action> actions) {
         return references.stream().anyMatch(BrokerNeeds::namesBroker)
                 || actions.stream().anyMatch(BrokerNeeds::actsOnBroker)
-                || steps.stream().anyMatch(BrokerNeeds::pointsAtBroker);
+                || steps.stream().anyMatch(BrokerNeeds::pointsAtBroker)
+                || (references.stream().noneMatch(each -> NEED_ROOM.contains(each.sign()))
+                        && steps.stream()
+                                .anyMatch(step ->
+                                        WORDS.matcher(step.narration() + step.explanation())
+                                                .find()));
     }
 
     private static boolean namesBroker(Reference reference) {
@@ -117,7 +132,6 @@ final class BrokerNeeds {
                     case null, default -> false;
                 };
         return asks
-                || WORDS.matcher(step.narration() + step.explanation()).find()
                 || Stream.concat(
                                 Stream.ofNullable(step.directive().selected()),
                                 step.directive().highlighted().stream())

@@ -38,7 +38,8 @@ final class ImpliedSigns {
         return switch (sign) {
             case FAILURE -> List.of(Sign.COMMITTED);
             case COMMIT_RULE -> List.of(Sign.READ, Sign.COMMITTED);
-            case ISOLATION, SKIPPED, START, ABORTED, RECORDS -> List.of(Sign.READ);
+            case START, SKIPPED, RECORDS -> List.of(Sign.READ);
+            case ISOLATION, ABORTED, LAST_STABLE_OFFSET -> List.of(Sign.READ, Sign.ISOLATION);
             case MOVED -> List.of(Sign.REMAINDER);
             default -> List.of();
         };

@@ -60,7 +60,9 @@ public record LeftOut(List<String> topics, Set<String> clients, boolean keepsCha
         options.turn().forEach(action -> now.addAll(StepNeeds.things(action)));
         Set<Subject> fromNow = new HashSet<>(now);
         fromNow.addAll(needs.later());
-        Set<String> shown = shownTopics(needs, now, snapshot);
+        Set<String> ofChapter = topicsOf(needs.ofChapter(), snapshot);
+        boolean isGrid = fitIntoGrid(ofChapter, needs.outlook(), snapshot);
+        Set<String> shown = shownTopics(needs, now, isGrid ? ofChapter : Set.of(), snapshot);
         Set<String> clients = new HashSet<>();
         for (ClientView client : snapshot.clients()) {
             Set<String> used = topicsOf(client, snapshot);
@@ -72,15 +74,13 @@ public record LeftOut(List<String> topics, Set<String> clients, boolean keepsCha
                             && !standsForGroup(client, now, snapshot);
             if (isElsewhere
                     || isOver
-                    || isBystander(client, needs, snapshot)
+                    || (!(isGrid && needs.outlook().comparesGroups())
+                            && isBystander(client, needs, snapshot))
                     || (!needs.showsClosed() && used.isEmpty() && isGoneUnnamed(client, options))) {
                 clients.add(client.name());
             }
         }
-        Set<String> ofChapter = topicsOf(needs.ofChapter(), snapshot);
-        boolean keepsChapter =
-                fitIntoGrid(ofChapter, needs.outlook(), snapshot)
-                        || fitOntoCard(ofChapter, needs.outlook(), snapshot);
+        boolean keepsChapter = isGrid || fitOntoCard(ofChapter, needs.outlook(), snapshot);
         if (keepsChapter) {
             shown.addAll(ofChapter);
         }
@@ -122,7 +122,9 @@ public record LeftOut(List<String> topics, Set<String> clients, boolean keepsCha
                         .noneMatch(each -> each.subjects().contains(subject));
     }
 
-    private static Set<String> shownTopics(StepNeeds needs, Set<Subject> now, Snapshot snapshot) {
+    /// @param kept those that stay in any case
+    private static Set<String> shownTopics(
+            StepNeeds needs, Set<Subject> now, Set<String> kept, Snapshot snapshot) {
         Set<String> later = topicsOf(needs.later(), snapshot);
         Set<String> shown = topicsOf(now, snapshot);
         List<Set<String>> earlier =
@@ -133,10 +135,7 @@ public record LeftOut(List<String> topics, Set<String> clients, boolean keepsCha
                     earlier.stream().filter(each -> !each.isEmpty()).findFirst().orElse(later));
         }
         earlier.stream().flatMap(Set::stream).filter(later::contains).forEach(shown::add);
-        Set<String> ofChapter = topicsOf(needs.ofChapter(), snapshot);
-        if (fitIntoGrid(ofChapter, needs.outlook(), snapshot)) {
-            shown.addAll(ofChapter);
-        }
+        shown.addAll(kept);
         if (shown.isEmpty()) {
             usersTopics(snapshot).forEach(shown::add);
         }

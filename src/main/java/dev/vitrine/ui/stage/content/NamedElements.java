@@ -26,6 +26,9 @@ public record NamedElements(Reference reference, List<DrawnElement> elements) {
     /// The smallest width and height of such an element, in pixels of the screen.
     public static final double SIDE_MIN = 14;
 
+    /// A lower replica has no line for words.
+    private static final double LOW_ROW = 30;
+
     private static final double RING_GAP = 3;
     private static final double RING_RADIUS = 8;
     private static final double RING_WIDTH = 2.5;
@@ -169,6 +172,14 @@ public record NamedElements(Reference reference, List<DrawnElement> elements) {
                 && all.stream().noneMatch(each -> each.role() == DrawnElement.Role.RECORD)) {
             return "The stage shows no records: there are none yet, or the rows are too low for"
                     + " them. Six rows fit, and about three beside the output of a command.";
+        }
+        if (!lacksBrokers
+                && all.stream()
+                        .filter(each -> each.role() == DrawnElement.Role.REPLICA)
+                        .allMatch(each -> each.bounds().height() < LOW_ROW)
+                && sign != Sign.RECORDS) {
+            return "The sign is %s. The rows are too low for words at records: six rows have them, and about three beside the output of a command. Use fewer rows, or a chapter without commands."
+                    .formatted(sign.meaning());
         }
         if (sign == Sign.RECORDS) {
             return "The log has no such record yet, or too many records for the room. Wait for the"

@@ -13,6 +13,7 @@ import dev.vitrine.workload.ConsumerPlan;
 import dev.vitrine.workload.ProducerPlan;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -166,6 +167,14 @@ public record Outlook(
     /// Whether a text refers to a thing, or to a sign of it.
     boolean names(Subject thing) {
         return names(references, thing);
+    }
+
+    /// Whether it is about transactions, and has two groups. A sentence then often compares what
+    /// they get, with a reference to only one of them.
+    public boolean comparesGroups() {
+        Set<Sign> signs = EnumSet.of(Sign.ISOLATION, Sign.ABORTED, Sign.LAST_STABLE_OFFSET);
+        return references.stream().anyMatch(each -> signs.contains(each.sign()))
+                && consumers.stream().map(ConsumerPlan::group).distinct().count() == 2;
     }
 
     /// Whether a text refers to a consumer or to its group.

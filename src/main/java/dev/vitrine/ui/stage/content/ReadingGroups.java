@@ -31,6 +31,7 @@ public final class ReadingGroups {
     private final Map<TopicPartition, List<GroupView>> shown = new HashMap<>();
     private final Map<String, Boolean> named = new HashMap<>();
     private final List<ConsumerPlan> coming;
+    private boolean comparesGroups;
     private final Map<TopicPartition, Set<String>> byPartition = new HashMap<>();
     private final Map<String, Set<String>> byTopic = new HashMap<>();
 
@@ -53,12 +54,21 @@ public final class ReadingGroups {
         }
     }
 
+    /// Two groups both get signs, also if the texts name only one.
+    void compareGroups() {
+        comparesGroups = true;
+        shown.clear();
+    }
+
     private static <K> void add(Map<K, Set<String>> groups, K key, String group) {
         groups.computeIfAbsent(key, _ -> new HashSet<>()).add(group);
     }
 
     private Set<String> of(TopicPartition id) {
         Set<String> groups = all(id);
+        if (groups.size() == 2 && comparesGroups) {
+            return groups;
+        }
         if (Stream.concat(groups.stream(), planned(id).map(ConsumerPlan::group))
                 .anyMatch(this::isNamed)) {
             groups.removeIf(group -> !isNamed(group));

@@ -47,7 +47,8 @@ public record Readings(Reader reader, List<Cell> cells) {
         return next;
     }
 
-    /// The reads of a cell's record. Another record may have had its offset before.
+    /// The reads of a cell's record. Another record may have had its offset before, but the row of
+    /// a tombstone has no id to tell.
     public List<Read> of(Cell cell) {
         RecordRow record = cell.record();
         if (record == null || !gets(cell)) {
@@ -55,7 +56,8 @@ public record Readings(Reader reader, List<Cell> cells) {
         }
         return reader.reads().stream()
                 .filter(read ->
-                        read.offset() == cell.offset() && Objects.equals(read.id(), record.id()))
+                        read.offset() == cell.offset()
+                                && (cell.isTombstone() || Objects.equals(read.id(), record.id())))
                 .toList();
     }
 

@@ -238,7 +238,11 @@ public final class StageContent {
                 needs == null || all.stream().anyMatch(each -> has(each, this::names))
                         ? this::names
                         : needs.now()::contains;
-        return isFocused && !has(group, wanted) && all.stream().anyMatch(each -> has(each, wanted));
+        // A step about transactions compares what the groups get.
+        return isFocused
+                && !implies(Sign.ISOLATION)
+                && !has(group, wanted)
+                && all.stream().anyMatch(each -> has(each, wanted));
     }
 
     /// Whether a text of the chapter refers to one of these signs.
@@ -340,6 +344,9 @@ public final class StageContent {
         picture = Lesson.Picture.GRID;
         hues.arrangeAsGrid(this);
         implied = ImpliedSigns.of(options);
+        if (implies(Sign.ISOLATION)) {
+            readingGroups.compareGroups();
+        }
         left.sort(
                 Comparator.comparingInt(client ->
                         client.writes().stream()

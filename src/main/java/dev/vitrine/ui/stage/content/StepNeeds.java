@@ -120,7 +120,7 @@ public record StepNeeds(
     }
 
     /// The things of all steps of its chapter.
-    Set<Subject> ofChapter() {
+    public Set<Subject> ofChapter() {
         return Stream.concat(earlier.stream(), Stream.of(now, later))
                 .flatMap(Set::stream)
                 .collect(Collectors.toSet());

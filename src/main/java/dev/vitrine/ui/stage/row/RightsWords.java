@@ -19,6 +19,7 @@ import dev.vitrine.ui.stage.content.StageContent;
 import dev.vitrine.ui.stage.part.CardBadge;
 import dev.vitrine.ui.stage.part.CardPart;
 import dev.vitrine.ui.stage.part.ClientDetail;
+import dev.vitrine.ui.stage.rule.RightsRule;
 import dev.vitrine.ui.theme.Ink;
 
 import java.util.ArrayList;
@@ -126,7 +127,7 @@ public record RightsWords(DrawingBuilder drawing, StageContent content) {
         if (removed != null
                 && removed.covers(AclRule.TOPIC, id.topic())
                 && content.options().isLesson()) {
-            all.add(new Words(say("removed: %s", of(removed)), Ink.WARNING_TEXT));
+            all.add(new Words(say("removed: %s", RightsRule.words(removed)), Ink.WARNING_TEXT));
         }
         for (int i = 0; i < all.size() && width(all.subList(0, i + 1)) <= room; i++) {
             Words each = all.get(i);
@@ -161,15 +162,11 @@ public record RightsWords(DrawingBuilder drawing, StageContent content) {
 
     private static List<Words> named(List<AclRule> acls) {
         return acls.stream()
-                .map(acl -> new Words(of(acl), acl.allows() ? Ink.GOOD_TEXT : Ink.DANGER_TEXT))
+                .map(acl ->
+                        new Words(
+                                RightsRule.words(acl),
+                                acl.allows() ? Ink.GOOD_TEXT : Ink.DANGER_TEXT))
                 .toList();
-    }
-
-    public static String of(AclRule acl) {
-        return say(
-                acl.allows() ? "%s may %s" : "%s may not %s",
-                acl.user(),
-                AclRule.wordOf(acl.operation()));
     }
 
     private CardPart pill(String id, String text, SignMeaning meaning, double width) {

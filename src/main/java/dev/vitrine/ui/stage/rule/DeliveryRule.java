@@ -45,6 +45,7 @@ final class DeliveryRule implements SignRule {
         if (copies < 2
                 || replica.replication().hasTooFew()
                 || partition.highWatermark() < partition.logEnd()
+                || !partition.isr().stream().allMatch(notes.content()::isUp)
                 || !partition.isr().contains(replica.node())
                 || !notes.content().isFirstWithRecords(replica.id())) {
             return;

@@ -69,8 +69,12 @@ final class ObstacleRule implements SignRule {
             case Denial.OfLogin _ -> List.of(say("login failed"), say("refused"));
             case Denial.OfRight right when right.resourceType().equals(AclRule.GROUP) ->
                     List.of(say("refused: no right on group"), say("refused"));
-            case Denial.OfRight right ->
-                    List.of(say("refused: may not %s", right.right()), say("refused"));
+            case Denial.OfRight right when right.resourceType().equals(AclRule.TOPIC) ->
+                    List.of(
+                            say("refused: no right on topic"),
+                            say("may not %s", right.right()),
+                            say("refused"));
+            case Denial.OfRight right -> List.of(say("may not %s", right.right()), say("refused"));
         };
     }
 

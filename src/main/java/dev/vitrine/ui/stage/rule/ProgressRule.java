@@ -62,7 +62,10 @@ final class ProgressRule implements SignRule {
                 reset(replica, group.reader(), notes);
             }
 
-            if ((hasLine && content.implies(Sign.READ) && content.isAbout(group.reader().group()))
+            boolean explainsStep =
+                    content.implies(Sign.ISOLATION)
+                            || (hasLine && content.isAbout(group.reader().group()));
+            if ((content.joinsBrokers() && content.implies(Sign.READ) && explainsStep)
                     || ((content.isGrid() || hasTopics)
                             && isNamed(replica, group, notes, Sign.READ, Sign.POSITION))) {
                 Notes.runs(group.cells(), cell -> read(replica, group, cell, notes))

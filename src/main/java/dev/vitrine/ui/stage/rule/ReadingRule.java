@@ -57,7 +57,11 @@ final class ReadingRule implements SignRule {
             if (matters) {
                 ofGroup(replica, readings, notes);
             }
-            boolean isNews = matters && (groups.size() == 1 || content.isAbout(group));
+            boolean isNews =
+                    matters
+                            && (groups.size() == 1
+                                    || content.isAbout(group)
+                                    || content.implies(Sign.ISOLATION));
             boolean isOneOfSeveral = content.readingGroups().shown(replica.id()).size() > 1;
             Notes.runs(
                             readings.cells(),
@@ -253,12 +257,7 @@ final class ReadingRule implements SignRule {
                                                 "failure-" + reader.group().name(),
                                                 meaning,
                                                 Look.FRAME,
-                                                failures(
-                                                        failed.size(),
-                                                        cell,
-                                                        !notes.content().isGrid()
-                                                                || notes.content()
-                                                                        .wants(Sign.FAILURE)))
+                                                failures(failed.size(), cell, notes.content()))
                                         .withTip(
                                                 say(
                                                         "%s could not process this record",
@@ -266,21 +265,23 @@ final class ReadingRule implements SignRule {
                                         .over(cell.offset(), cell.offset() + 1)));
     }
 
-    /// @param isLong whether the words may take the line of other signs
-    private static String[] failures(int consumers, Cell cell, boolean isLong) {
-        if (!isLong) {
+    /// In the grid the words share their line, so they are long only while a text refers to them.
+    /// On the cards a value would push the readers' ticks away.
+    private static String[] failures(int consumers, Cell cell, StageContent content) {
+        if (content.isGrid() && !content.wants(Sign.FAILURE)) {
             return new String[] {say("failed")};
         }
         String value = RecordText.withoutFilling(Objects.requireNonNull(cell.record()));
         List<String> forms = new ArrayList<>();
-        if (!value.isEmpty() && value.length() <= QUOTED_MAX) {
+        if (content.isGrid() && !value.isEmpty() && value.length() <= QUOTED_MAX) {
             forms.add(
                     consumers == 1
-                            ? say("failed on “%s”", value)
-                            : say("%s consumers failed on “%s”", consumers, value));
+                            ? say("failed on the value “%s”", value)
+                            : say("%s consumers failed on the value “%s”", consumers, value));
         }
         if (consumers > 1) {
-            forms.add(say("%s consumers failed here", consumers));
+            forms.add(say("%s consumers failed here in turn", consumers));
+            forms.add(say("%s failed here in turn", consumers));
         }
         forms.addAll(List.of(say("failed here"), say("failed")));
         return forms.toArray(String[]::new);

@@ -14,7 +14,6 @@ import dev.vitrine.ui.sign.Note;
 import dev.vitrine.ui.sign.Note.Look;
 import dev.vitrine.ui.stage.content.ReaderRoom;
 import dev.vitrine.ui.stage.content.StageContent;
-import dev.vitrine.ui.stage.row.RightsWords;
 import dev.vitrine.ui.theme.Ink;
 
 import java.util.List;
@@ -45,7 +44,7 @@ public final class RightsRule implements SignRule {
                             "acl-removed",
                             SignMeaning.of(Sign.NOTE, Ink.WARNING_TEXT, replica.subject()),
                             Look.PILL,
-                            say("removed: %s", RightsWords.of(removed))));
+                            say("removed: %s", words(removed))));
         }
     }
 
@@ -110,7 +109,14 @@ public final class RightsRule implements SignRule {
         if (acls.isEmpty() || acls.size() > LISTED_MAX) {
             return new String[] {count};
         }
-        String all = acls.stream().map(RightsWords::of).collect(Collectors.joining(", "));
+        String all = acls.stream().map(RightsRule::words).collect(Collectors.joining(", "));
         return new String[] {title + ": " + all, all, count};
+    }
+
+    public static String words(AclRule acl) {
+        return say(
+                acl.allows() ? "%s may %s" : "%s may not %s",
+                acl.user(),
+                AclRule.wordOf(acl.operation()));
     }
 }
