@@ -254,8 +254,7 @@ record GridMembers(
             return members.isEmpty() ? null : members.getFirst();
         }
         String names = members.stream().map(Member::name).collect(Collectors.joining(", "));
-        String id =
-                members.stream().map(each -> each.element().id()).collect(Collectors.joining("+"));
+        String id = members.stream().map(Member::name).collect(Collectors.joining("+"));
         List<Subject> about = new ArrayList<>(List.of(new Subject.OfGroup(head.name())));
         List<Note> notes = new ArrayList<>();
         for (Member member : members) {

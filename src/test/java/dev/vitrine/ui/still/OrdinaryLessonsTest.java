@@ -83,7 +83,7 @@ final class OrdinaryLessonsTest {
     @Test
     void bothGroupsOfATopicStayWhereTheTextsReferToOne() throws InterruptedException {
         assertThat(texts("money-transfer"))
-                .contains("reads only committed", "reads everything", "not read");
+                .contains("reads only committed", "reads everything", "held back", "not read");
     }
 
     @Test

@@ -7,6 +7,7 @@ import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.projection.snapshot.OffsetResets.Rewind;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.log.Cell;
 import dev.vitrine.ui.log.LogRow;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /// Where in a log a group began, which records it has read, and which ones are its lag.
@@ -57,6 +59,7 @@ final class ProgressRule implements SignRule {
             }
             if (content.isGrid()) {
                 unread(replica, group, notes);
+                heldBack(replica, group.reader(), notes);
             }
             if (hasLine && isNamed(replica, group, notes, Sign.RESET)) {
                 reset(replica, group.reader(), notes);
@@ -151,6 +154,25 @@ final class ProgressRule implements SignRule {
                         say("not done"));
         Notes.runs(group.cells(), cell -> group.isOnlyCommitted(cell) ? words : null)
                 .forEach(notes::addIfNamed);
+    }
+
+    /// What an open transaction keeps from a group with `read_committed`.
+    private static void heldBack(ShownReplica replica, Reader reader, Notes notes) {
+        ReplicaView log = Objects.requireNonNull(replica.log());
+        if (notes.content().names(Sign.LAST_STABLE_OFFSET)
+                && reader.skipsAborted()
+                && Reader.isHeldBack(log)) {
+            notes.addIfRoom(
+                    replica.note(
+                                    "held-back-" + reader.group().name(),
+                                    reader.meaning(Sign.NOTE, reader.textInk(), replica.subject()),
+                                    Look.BRACKET,
+                                    say(
+                                            "held back from %s",
+                                            notes.content().nameOf(reader.group().name())),
+                                    say("held back"))
+                            .over(log.lastStableOffset(), log.highWatermark()));
+        }
     }
 
     private static void reset(ShownReplica replica, Reader reader, Notes notes) {

@@ -257,7 +257,7 @@ final class ReadingRule implements SignRule {
                                                 "failure-" + reader.group().name(),
                                                 meaning,
                                                 Look.FRAME,
-                                                failures(failed.size(), cell, notes.content()))
+                                                failures(failed, cell, notes.content()))
                                         .withTip(
                                                 say(
                                                         "%s could not process this record",
@@ -267,12 +267,16 @@ final class ReadingRule implements SignRule {
 
     /// In the grid the words share their line, so they are long only while a text refers to them.
     /// On the cards a value would push the readers' ticks away.
-    private static String[] failures(int consumers, Cell cell, StageContent content) {
+    private static String[] failures(List<ClientView> failed, Cell cell, StageContent content) {
+        int consumers = failed.size();
         if (content.isGrid() && !content.wants(Sign.FAILURE)) {
             return new String[] {say("failed")};
         }
         String value = RecordText.withoutFilling(Objects.requireNonNull(cell.record()));
         List<String> forms = new ArrayList<>();
+        if (content.isGrid() && consumers == 1 && failed.getFirst().run().recordsBefore() > 0) {
+            forms.add(say("restarted, and failed here"));
+        }
         if (content.isGrid() && !value.isEmpty() && value.length() <= QUOTED_MAX) {
             forms.add(
                     consumers == 1
