@@ -63,6 +63,14 @@ record GridReaders(
         if (content.options().showsInternals()) {
             content.groups().forEach(group -> groups.put(group.name(), new ArrayList<>()));
         }
+        // The snapshot forgets a closed client after some seconds, but a text may still mean its
+        // group.
+        for (GroupView group : content.groups()) {
+            if (content.names(new Subject.OfGroup(group.name()))
+                    && group.lags().stream().anyMatch(lag -> content.isShown(lag.id().topic()))) {
+                groups.putIfAbsent(group.name(), new ArrayList<>());
+            }
+        }
         List<Readers> alone = new ArrayList<>();
         for (StageClient client : StageClient.right(content)) {
             // In free play a frame stands for a group that a coordinator has.

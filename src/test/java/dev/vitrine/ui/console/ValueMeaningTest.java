@@ -83,7 +83,7 @@ final class ValueMeaningTest {
     @Test
     void signsOfTheExplanationWaitForAnAnswerInTheOutput() {
         List<Reference> texts = List.of(result(Sign.TOOK_OVER, new Subject.OfTopic("orders")));
-        StageAnswers open = new StageAnswers(List.of(), false, null, null, false, true);
+        StageAnswers open = new StageAnswers(List.of(), false, null, null, false, true, true);
         StageOptions options =
                 new StageOptions(true, Set.of(), List.of(), List.of(), texts, null, open);
 

@@ -18,6 +18,7 @@ import dev.vitrine.ui.stage.StageLayout;
 import dev.vitrine.ui.stage.content.ExpectedClients;
 import dev.vitrine.ui.stage.content.ExpectedLogs;
 import dev.vitrine.ui.stage.content.Outlook;
+import dev.vitrine.ui.stage.content.StageAnswers;
 import dev.vitrine.ui.stage.content.StageOptions;
 import dev.vitrine.ui.stage.content.StepNeeds;
 import dev.vitrine.ui.still.StageMeasure;
@@ -40,6 +41,7 @@ abstract class GridLesson {
     final List<Action> actions = new ArrayList<>();
     final CannedRecords records = new CannedRecords();
     @Nullable StepNeeds needs;
+    StageAnswers answers = StageAnswers.NONE;
     double width = 1_150;
     double height = 440;
 
@@ -76,7 +78,8 @@ abstract class GridLesson {
         stage.setNeeds(needs);
         stage.setNarrow(width < 960);
         stage.setOptions(
-                new StageOptions(true, EnumSet.allOf(Term.class), turn, actions, references, null));
+                new StageOptions(
+                        true, EnumSet.allOf(Term.class), turn, actions, references, null, answers));
         Drawing drawing =
                 Canned.draw(
                         stage,

@@ -3,6 +3,7 @@ package dev.vitrine.ui.gallery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.event.Event;
+import dev.vitrine.event.TopicPartition;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Sign;
@@ -15,6 +16,7 @@ import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.stage.StageLayout;
 import dev.vitrine.ui.stage.content.NamedElements;
+import dev.vitrine.ui.stage.content.StageAnswers;
 import dev.vitrine.ui.still.StageMeasure;
 
 import org.junit.jupiter.api.Test;
@@ -335,6 +337,26 @@ class GridSignsTest extends GridLesson {
         refer(Sign.CONTINUED, null, new Subject.OfPartition("orders", 0));
 
         assertThat(element("continued-orders-0-kitchen").text()).endsWith("at 4");
+    }
+
+    @Test
+    void theAwaitedCopiesWaitForTheStudentsAnswer() {
+        actions.add(new Action.Send("shop", 1, -1));
+        refer(Sign.ISR, null);
+        assertThat(draw().element("confirms-orders-0@1")).isNotNull();
+
+        answers = new StageAnswers(List.of(), false, null, null, false, false, true);
+
+        assertThat(draw().element("confirms-orders-0@1")).isNull();
+    }
+
+    @Test
+    void aGroupThatATextRefersToKeepsItsColumnWithoutAClient() {
+        script.group(1, "bar", "classic", "Empty", 1, "range", List.of());
+        script.commit("bar", new TopicPartition("orders", 0), 4);
+        refer(Sign.LAG, null, new Subject.OfGroup("bar"));
+
+        assertThat(element("committed-orders-0-bar").text()).isEqualTo("committed 4");
     }
 
     @Test

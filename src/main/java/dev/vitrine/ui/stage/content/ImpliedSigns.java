@@ -17,13 +17,17 @@ final class ImpliedSigns {
     private ImpliedSigns() {}
 
     static Set<Sign> of(StageOptions options) {
+        // They would give the answer away.
+        if (options.answers().isOpen()) {
+            return Set.of();
+        }
         Set<Sign> named = EnumSet.noneOf(Sign.class);
         options.references().stream()
                 .flatMap(each -> Stream.ofNullable(each.sign()))
                 .forEach(named::add);
         Set<Sign> implied = EnumSet.noneOf(Sign.class);
         named.forEach(sign -> implied.addAll(causes(sign)));
-        // Before the explanation, an action has no result yet.
+        // Only an explanation speaks of results.
         if (options.references().stream().anyMatch(Reference::isResult)) {
             options.actions().forEach(action -> implied.addAll(results(action, named)));
         }

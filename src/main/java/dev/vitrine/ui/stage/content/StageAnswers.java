@@ -22,13 +22,15 @@ import java.util.stream.Stream;
 /// @param right the place of the right answer; null for none, and while it is not known
 /// @param isJudged whether the right answer is known
 /// @param waitsForOutput whether the student has yet to find the answer in the output of a command
+/// @param isOpen whether any question waits for the student, also one without places
 public record StageAnswers(
         List<Spot> offered,
         boolean hasOthers,
         @Nullable Spot own,
         @Nullable Spot right,
         boolean isJudged,
-        boolean waitsForOutput) {
+        boolean waitsForOutput,
+        boolean isOpen) {
     public static final StageAnswers NONE = new StageAnswers(List.of(), false, null, null, false);
 
     /// For a question that is not about an output.
@@ -38,7 +40,7 @@ public record StageAnswers(
             @Nullable Spot own,
             @Nullable Spot right,
             boolean isJudged) {
-        this(offered, hasOthers, own, right, isJudged, false);
+        this(offered, hasOthers, own, right, isJudged, false, !offered.isEmpty());
     }
 
     /// Without an answer of the student the result has no marks.
@@ -47,7 +49,13 @@ public record StageAnswers(
     public static StageAnswers of(@Nullable ShownQuestion asked, @Nullable Long selected) {
         if (asked == null || asked.spots().isEmpty()) {
             return new StageAnswers(
-                    List.of(), false, null, null, false, asked != null && asked.waitsForOutput());
+                    List.of(),
+                    false,
+                    null,
+                    null,
+                    false,
+                    asked != null && asked.waitsForOutput(),
+                    asked != null && asked.waits());
         }
         if (asked.waits()) {
             List<Spot> offered = List.copyOf(asked.spots().values());

@@ -31,6 +31,7 @@ final class DeliveryRule implements SignRule {
                         .filter(each -> each.isHere() && each.topic().equals(replica.id().topic()))
                         .toList();
         if ((content.names(Sign.ACKS) || content.implies(Sign.ACKS))
+                && !content.options().answers().isOpen()
                 && !content.joinsBrokers()
                 && !producers.isEmpty()
                 && producers.stream().allMatch(each -> "all".equals(each.settings().get("acks")))) {
