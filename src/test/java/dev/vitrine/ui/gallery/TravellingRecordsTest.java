@@ -220,11 +220,11 @@ final class TravellingRecordsTest {
     }
 
     @Test
-    void nothingTravelsFromABrokerThatTheStudentHasKilled() {
+    void nothingTravelsFromABrokerThatHasDied() {
         kitchenHasFetchedThreeOrders();
         draw(script.snapshot(), 0);
         script.consumed("ann", 3);
-        stage.flow().catchUpWhenDown(1);
+
         draw(script.snapshot(), 100);
         assertThat(stage.flow().ways()).hasSize(1);
 

@@ -14,7 +14,6 @@ import dev.vitrine.projection.snapshot.Snapshot.Consumed;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.projection.snapshot.Snapshot.Lag;
 import dev.vitrine.projection.snapshot.Snapshot.Message;
-import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.Produced;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
@@ -144,9 +143,6 @@ public final class RecordFlow {
     private @Nullable TopicPartition followed;
     private long followedOffset;
 
-    /// The broker that the student has just killed; -1 for none.
-    private int killed = -1;
-
     /// The flow of a second cluster; null for none.
     private @Nullable RecordFlow right;
 
@@ -183,14 +179,6 @@ public final class RecordFlow {
         seen = null;
         follows = false;
         followed = null;
-        killed = -1;
-    }
-
-    /// The student kills a broker. As soon as it is down, the picture shows all that has happened,
-    /// so that nothing travels over its broken lines.
-    public void catchUpWhenDown(int node) {
-        killed = node;
-        onRight(other -> other.catchUpWhenDown(node));
     }
 
     /// Follows the next new record slowly from its producer to the acknowledgement.
@@ -232,9 +220,8 @@ public final class RecordFlow {
     /// @param frameMs the pulse's time
     @SuppressWarnings("ReferenceEquality") // An unchanged snapshot is the same object.
     public Snapshot at(Snapshot now, Reads reads, long frameMs) {
-        NodeView node = now.node(killed);
-        if (node != null && !node.isUp()) {
-            killed = -1;
+        if (now != seen && hasLostBroker(now)) {
+            // The picture catches up, so that nothing travels to or from a dead broker.
             ways.clear();
             seen = null;
         }
@@ -249,6 +236,15 @@ public final class RecordFlow {
         shownAtMs = frameMs;
         shown = show(now, frameMs);
         return shown;
+    }
+
+    private boolean hasLostBroker(Snapshot now) {
+        Snapshot before = seen;
+        return before != null
+                && now.nodes().stream()
+                        .filter(node -> node.broker() && !node.isUp())
+                        .map(node -> before.node(node.id()))
+                        .anyMatch(was -> was != null && was.isUp());
     }
 
     // ---- when things are shown -----------------------------------------------------------------
