@@ -258,6 +258,12 @@ public record Snapshot(
             return OF_PROGRAM.matcher(name).matches();
         }
 
+        /// A setting such as `retention.ms`; 0 if the topic does not set it, or sets no limit.
+        public long limit(String setting) {
+            String text = configs.getOrDefault(setting, "").strip();
+            return text.matches("\\d{1,18}") ? Long.parseLong(text) : 0;
+        }
+
         public TopicView withPartitions(List<PartitionView> others) {
             return new TopicView(
                     name, topicId, ordinal, internal, isFedFromOutside, configs, others);

@@ -199,12 +199,14 @@ record GridMembers(
         return all;
     }
 
-    /// Whether the explanation refers to a consumer itself, and it has read something.
+    /// Whether the explanation refers to a consumer itself, and it has read something. The number
+    /// could be the answer to an open question.
     private boolean isSubjectOfResult(StageClient consumer) {
         ClientView view = consumer.view();
         Consumed totals = view == null || !view.isHere() ? null : view.consumed();
         Subject client = new Subject.OfClient(consumer.name());
         return totals != null
+                && !content.options().answers().isOpen()
                 && totals.consumed() > 0
                 && content.options().references().stream()
                         .anyMatch(each ->
@@ -273,18 +275,7 @@ record GridMembers(
                                                     member.name() + ": " + note.forms().getLast())
                                             .named(note.isNamed())));
         }
-        // The log says who holds which record, and the card has no line for each.
-        List<Note> holds =
-                notes.stream().filter(note -> note.meaning().sign() == Sign.HOLDS).toList();
-        if (holds.size() > 1) {
-            notes.removeAll(holds);
-            notes.add(
-                    content.note(
-                            "holds-" + id,
-                            Look.FILLED_PILL,
-                            new SignMeaning(Sign.HOLDS, about, null, head.ink()),
-                            say("%s of them hold records", holds.size())));
-        }
+        countHolders(notes, "holds-" + id, new SignMeaning(Sign.HOLDS, about, null, head.ink()));
         DrawnElement element =
                 new DrawnElement(
                         "members-" + head.name() + (isLesson ? "-" + id : ""),
@@ -304,5 +295,20 @@ record GridMembers(
                 false,
                 notes,
                 null);
+    }
+
+    /// The log says who holds which record, and the card has no line for each.
+    private void countHolders(List<Note> notes, String id, SignMeaning meaning) {
+        List<Note> holds =
+                notes.stream().filter(note -> note.meaning().sign() == Sign.HOLDS).toList();
+        if (holds.size() > 1) {
+            notes.removeAll(holds);
+            notes.add(
+                    content.note(
+                            id,
+                            Look.FILLED_PILL,
+                            meaning,
+                            say("%s of them hold records", holds.size())));
+        }
     }
 }

@@ -388,4 +388,25 @@ class GridSignsTest extends GridLesson {
         List<DrawnElement> all = draw().elements();
         return NamedElements.of(reference, all).advice(all);
     }
+
+    @Test
+    void anOpenQuestionHidesHowMuchAMemberHasRead() {
+        script.consumed("ann", 7);
+        references.add(
+                new Reference(
+                        "",
+                        "it",
+                        "",
+                        true,
+                        "",
+                        null,
+                        List.of(new Target.OfThing(new Subject.OfClient("ann"))),
+                        null));
+        playChapterWithoutBrokers();
+        assertThat(draw().element("has-read-ann")).isNotNull();
+
+        answers = new StageAnswers(List.of(), false, null, null, false, false, true);
+
+        assertThat(draw().element("has-read-ann")).isNull();
+    }
 }

@@ -2,6 +2,10 @@ package dev.vitrine.ui.gallery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.event.DeliveryState;
+import dev.vitrine.event.Event;
+import dev.vitrine.event.ShareChange;
+import dev.vitrine.event.ShareRange;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Sign;
@@ -57,5 +61,44 @@ class GridStorageTest extends GridLesson {
 
         assertThat(texts(refer(Sign.CONTINUED, null, FIRST)))
                 .containsExactly("ann took over at 96");
+    }
+
+    @Test
+    void fullSegmentsStandBeforeTheActiveOne() {
+        script.emit(new Event.SegmentsChanged(1, script.nowMs(), "orders", 0, List.of(0L, 4L, 8L)));
+
+        assertThat(texts(refer(Sign.SEGMENT, null, FIRST)))
+                .containsExactly("full segment", "full segment");
+        assertThat(texts(refer(Sign.ACTIVE_SEGMENT, new Range(8, 10), FIRST)))
+                .singleElement()
+                .asString()
+                .startsWith("active");
+    }
+
+    @Test
+    void aLockedRecordNamesItsHolder() {
+        Event.GroupMember cem = ClusterScript.member("cem", "orders", 0);
+        script.consumer("cem", "orders", "bar");
+        script.group(1, "bar", "share", "Stable", 1, "simple", List.of(cem));
+        script.emit(
+                new Event.SharePartitionLoaded(
+                        1, script.nowMs(), "bar", "orders", 0, 0, 7, List.of()));
+        script.emit(
+                new Event.ShareRecordsChanged(
+                        1,
+                        script.nowMs(),
+                        "bar",
+                        "orders",
+                        0,
+                        0,
+                        ShareChange.ACQUIRED,
+                        cem.memberId(),
+                        List.of(new ShareRange(7, 9, DeliveryState.ACQUIRED, 1)),
+                        script.nowMs() + 30_000,
+                        7));
+
+        assertThat(texts(refer(Sign.LOCKED, new Range(7, 10), FIRST)))
+                .isNotEmpty()
+                .allMatch(text -> text.contains("cem"));
     }
 }

@@ -44,7 +44,7 @@ record SizeRuler(SignLines lines, StageContent content) {
             return true;
         }
         long size = recordBytes(topic.name());
-        long records = size == 0 ? 0 : number(topic.configs().get("retention.bytes")) / size;
+        long records = size == 0 ? 0 : topic.limit("retention.bytes") / size;
         long from = Math.max(log.logStartOffset(), log.logEndOffset() - records);
         OffsetWindow window = lines.track().window();
         if (records == 0 || !window.shows(from) || from + records > window.to()) {

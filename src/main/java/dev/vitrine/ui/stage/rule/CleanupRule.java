@@ -41,10 +41,9 @@ final class CleanupRule implements SignRule {
             }
         }
         TopicView topic = notes.content().snapshot().topic(replica.id().topic());
-        String limit =
-                topic == null ? "" : topic.configs().getOrDefault("retention.ms", "").strip();
-        if (limit.matches("[1-9]\\d{0,17}")) {
-            String age = NumberFormats.duration(Long.parseLong(limit));
+        long limit = topic == null ? 0 : topic.limit("retention.ms");
+        if (limit > 0) {
+            String age = NumberFormats.duration(limit);
             notes.addIfNamed(
                     replica.note(
                             Sign.AGE_LIMIT,

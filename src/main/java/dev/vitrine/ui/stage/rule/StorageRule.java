@@ -108,10 +108,9 @@ final class StorageRule implements SignRule {
 
     private static void sizeLimit(ShownReplica replica, Notes notes) {
         TopicView topic = notes.content().snapshot().topic(replica.id().topic());
-        String limit =
-                topic == null ? "" : topic.configs().getOrDefault("retention.bytes", "").strip();
-        if (limit.matches("\\d{1,18}")) {
-            String size = NumberFormats.kilobytes(Long.parseLong(limit));
+        long limit = topic == null ? 0 : topic.limit("retention.bytes");
+        if (limit > 0) {
+            String size = NumberFormats.kilobytes(limit);
             notes.addIfNamed(
                     replica.note(
                             Sign.SIZE_LIMIT,
