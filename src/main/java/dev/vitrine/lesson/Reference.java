@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 /// @param sign null for the thing itself
 /// @param things what is meant, and the broker that it is on; none for each sign of that kind
 /// @param offsets the records that are meant; null for all
+/// @param ends only for a pin: what it stands at, or the start and the end of its arrow
 public record Reference(
         String before,
         String phrase,
@@ -29,7 +30,37 @@ public record Reference(
         String address,
         @Nullable Sign sign,
         List<Target> things,
-        @Nullable Range offsets) {
+        @Nullable Range offsets,
+        List<Reference> ends) {
+    /// Without an arrow: a pin stands at the things.
+    public Reference(
+            String before,
+            String phrase,
+            String after,
+            boolean isResult,
+            String address,
+            @Nullable Sign sign,
+            List<Target> things,
+            @Nullable Range offsets) {
+        this(
+                before,
+                phrase,
+                after,
+                isResult,
+                address,
+                sign,
+                things,
+                offsets,
+                sign == Sign.PIN && !things.isEmpty()
+                        ? List.of(to(offsets == null ? null : Sign.RECORDS, things, offsets))
+                        : List.of());
+    }
+
+    /// One without a text.
+    public static Reference to(@Nullable Sign sign, List<Target> things, @Nullable Range offsets) {
+        return new Reference("", "", "", false, "", sign, things, offsets);
+    }
+
     /// The whole text without its marks.
     public String text() {
         return before + phrase + after;
@@ -45,7 +76,8 @@ public record Reference(
                 address,
                 sign,
                 things.stream().map(thing -> thing.known(facts)).toList(),
-                offsets);
+                offsets,
+                ends.stream().map(end -> end.withValues(filled, facts)).toList());
     }
 
     /// Those of its things that are known.

@@ -10,8 +10,8 @@ public enum Sign {
     RECORDS("the cells of records in a log"),
     VALUE("a frame at records, with their value below; shown only while a text refers to it"),
     PIN(
-            "the phrase itself, beside the thing; shown only in an explanation, when the facts of"
-                    + " its step hold"),
+            "the phrase itself, beside a thing or on an arrow; shown only in an explanation, when"
+                    + " the facts of its step hold"),
     OFFSETS("the numbers below the records of a log"),
     TIMES("the timestamps below the records, in UTC; shown only while a text refers to them"),
     LEADER("the word that marks a leader"),

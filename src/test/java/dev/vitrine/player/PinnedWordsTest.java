@@ -94,4 +94,38 @@ final class PinnedWordsTest {
                 .asString()
                 .contains("the pin \"alive\" is never shown");
     }
+
+    private static LessonValidator.Result withPin(String address) {
+        String text =
+                """
+                {"title": "t", "summary": "s",
+                 "topology": {"brokers": 1, "topics": [{"name": "orders"}],
+                   "consumers": [{"name": "cook", "topics": ["orders"], "group": "kitchen"}]},
+                 "chapters": [{"title": "c", "steps": [
+                   {"explain": "It [commits](%s).", "expect": [{"fact": "f", "now": "up(1)"}]}]}]}
+                """
+                        .formatted(address);
+        return LessonValidator.read(Path.of("pinned.json"), text);
+    }
+
+    @Test
+    void anArrowHasTwoEnds() {
+        Lesson lesson =
+                Objects.requireNonNull(
+                        withPin("pin: orders-0 2..3 -> committed: kitchen").lesson());
+        Reference pin =
+                lesson.chapters().getFirst().steps().getFirst().guidance().references().getFirst();
+
+        assertThat(pin.ends())
+                .extracting(end -> end.sign() + " " + end.subjects().size())
+                .containsExactly("RECORDS 1", "COMMITTED 1");
+    }
+
+    @Test
+    void anArrowToAnUnknownThingGetsAWarning() {
+        assertThat(withPin("pin: cook -> coook").warnings())
+                .anyMatch(each -> each.contains("coook"));
+        assertThat(withPin("pin: cook -> pin: 1").warnings())
+                .anyMatch(each -> each.contains("a pin cannot stand at another pin"));
+    }
 }

@@ -1,6 +1,7 @@
 package dev.vitrine.ui;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.PropertyAccessor;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -76,7 +77,8 @@ record LessonMoment(
             String address,
             @Nullable Sign sign,
             List<Subject> things,
-            @Nullable Range offsets) {
+            @Nullable Range offsets,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable List<Phrase> ends) {
         static Phrase of(Reference it) {
             return new Phrase(
                     it.before(),
@@ -86,12 +88,25 @@ record LessonMoment(
                     it.address(),
                     it.sign(),
                     it.subjects(),
-                    it.offsets());
+                    it.offsets(),
+                    it.ends().stream().map(Phrase::of).toList());
         }
 
         Reference reference() {
             List<Target> targets = things.stream().<Target>map(Target.OfThing::new).toList();
-            return new Reference(before, phrase, after, isResult, address, sign, targets, offsets);
+            return ends == null || ends.isEmpty()
+                    ? new Reference(
+                            before, phrase, after, isResult, address, sign, targets, offsets)
+                    : new Reference(
+                            before,
+                            phrase,
+                            after,
+                            isResult,
+                            address,
+                            sign,
+                            targets,
+                            offsets,
+                            ends.stream().map(Phrase::reference).toList());
         }
     }
 

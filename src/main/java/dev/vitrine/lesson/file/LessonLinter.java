@@ -217,7 +217,7 @@ final class LessonLinter {
         boolean hasFact = step.expectations().stream().anyMatch(fact -> !fact.isWatched());
         for (Reference each : step.guidance().references()) {
             if (each.sign() == Sign.PIN
-                    && !(each.isResult() && hasFact && !each.things().isEmpty())) {
+                    && !(each.isResult() && hasFact && !each.ends().isEmpty())) {
                 add(
                         place,
                         "the pin \"%s\" is never shown: it needs a thing, and stands in the explanation of a step with a fact"

@@ -30,12 +30,23 @@ final class ReferenceReader {
                             + "(?: on (?<broker>.+))?",
                     Pattern.DOTALL);
 
+    private static final Pattern PIN =
+            Pattern.compile("pin: *+(?<start>.+?)(?: -> *+(?<end>.+))?", Pattern.DOTALL);
+
     private final String source;
     private final ViewDirectiveReader targets;
     private final Consumer<String> warnings;
     private final List<Reference> references = new ArrayList<>();
 
-    private record Address(@Nullable Sign sign, List<Target> things, @Nullable Range offsets) {}
+    private record Address(
+            @Nullable Sign sign,
+            List<Target> things,
+            @Nullable Range offsets,
+            List<Reference> ends) {
+        Address(@Nullable Sign sign, List<Target> things, @Nullable Range offsets) {
+            this(sign, things, offsets, Reference.to(sign, things, offsets).ends());
+        }
+    }
 
     /// @param from where the phrase begins in the text without marks
     private record Link(int from, String phrase, String written, Address address) {}
@@ -95,7 +106,8 @@ final class ReferenceReader {
                             link.written,
                             link.address.sign,
                             link.address.things,
-                            link.address.offsets));
+                            link.address.offsets,
+                            link.address.ends));
         }
         return text;
     }
@@ -112,7 +124,8 @@ final class ReferenceReader {
                     written.text(),
                     address.sign,
                     address.things,
-                    address.offsets);
+                    address.offsets,
+                    address.ends);
         } catch (LessonFileException e) {
             warnings.accept(
                     Warning.at(
@@ -127,6 +140,10 @@ final class ReferenceReader {
         // A client's name is any text, so it may look like a sign or end with a number.
         if (targets.named(written.text()) != null) {
             return new Address(null, List.of(targets.target(written)), null);
+        }
+        Matcher pin = PIN.matcher(written.text());
+        if (pin.matches() && targets.named(written.text().substring(pin.start("start"))) == null) {
+            return pin(written, pin);
         }
         Sign alone = Sign.called(written.text()).orElse(null);
         Matcher parts = ADDRESS.matcher(written.text());
@@ -152,6 +169,28 @@ final class ReferenceReader {
                 sign == null && offsets != null ? Sign.RECORDS : sign,
                 List.copyOf(things),
                 offsets);
+    }
+
+    private Address pin(Json.Str written, Matcher parts) {
+        List<Reference> ends = new ArrayList<>();
+        for (String part : List.of("start", "end")) {
+            String text = parts.group(part);
+            if (text == null) {
+                continue;
+            }
+            Json.Str end = new Json.Str(written.at().plus(parts.start(part)), text);
+            if (PIN.matcher(text).matches() && targets.named(text) == null) {
+                throw new LessonFileException(
+                        source, end.at(), "a pin cannot stand at another pin");
+            }
+            Address at = address(end);
+            ends.add(Reference.to(at.sign, at.things, at.offsets));
+        }
+        return new Address(
+                Sign.PIN,
+                ends.stream().flatMap(end -> end.things().stream()).toList(),
+                ends.getFirst().offsets(),
+                List.copyOf(ends));
     }
 
     private void refuseTwoThings(Json.Str written, String thing) {

@@ -62,9 +62,7 @@ public final class AnswerMarks {
                     .toList();
         }
         List<Target> thing = List.of(new Target.OfThing(spot.thing()));
-        return NamedElements.of(new Reference("", "", "", false, "", null, thing, null), elements)
-                .elements()
-                .stream()
+        return NamedElements.of(Reference.to(null, thing, null), elements).elements().stream()
                 .map(each ->
                         each.bounds()
                                 .inset(each.role() == DrawnElement.Role.REPLICA ? 0 : -CARD_AIR))

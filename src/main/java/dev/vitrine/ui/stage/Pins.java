@@ -11,8 +11,11 @@ import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.draw.TakenPlaces;
+import dev.vitrine.ui.draw.TextMeasure;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.sign.Callout;
+import dev.vitrine.ui.sign.PinArrow;
 import dev.vitrine.ui.stage.content.NamedElements;
 import dev.vitrine.ui.stage.content.StageContent;
 import dev.vitrine.ui.theme.Ink;
@@ -32,7 +35,30 @@ final class Pins {
 
     private static final double FRAME_RADIUS = 7;
 
+    private static final double INTO_BROKER = 26;
+
+    /// What a pin stands at.
+    private record End(Box box, DrawnElement.Role role) {
+        /// Brokers stand close together, so an arrow that ends outside of one could mean its
+        /// neighbour.
+        Box forArrow() {
+            return role == DrawnElement.Role.BROKER
+                    ? box.inset(Math.min(INTO_BROKER, box.height() / 3))
+                    : box;
+        }
+    }
+
     private Pins() {}
+
+    /// A chart that replaces the brokers, with its pins.
+    static Drawing onChart(Drawing chart, StageContent content, TextMeasure measure) {
+        DrawingBuilder drawing = new DrawingBuilder(measure);
+        chart.shapes().forEach(drawing::add);
+        chart.elements().forEach(drawing::add);
+        Box area = new Box(0, 0, chart.width(), chart.height());
+        draw(new Callout(drawing, new TakenPlaces(drawing), area), chart, content);
+        return drawing.drawing(chart.width(), chart.height());
+    }
 
     static void draw(Callout callout, Drawing stage, StageContent content) {
         DrawingBuilder drawing = callout.drawing();
@@ -40,41 +66,49 @@ final class Pins {
                 content.options().references().stream()
                         .filter(each -> each.sign() == Sign.PIN)
                         .toList();
-
         for (int i = 0; i < pins.size(); i++) {
             Reference pin = pins.get(i);
-            List<DrawnElement> things = things(pin, stage, content.snapshot());
-            if (things.isEmpty()) {
+            List<End> ends =
+                    pin.ends().stream()
+                            .flatMap(end -> end(end, stage, content.snapshot()).stream())
+                            .toList();
+            if (ends.isEmpty() || ends.size() < pin.ends().size()) {
                 continue;
             }
-            DrawnElement first = things.getFirst();
-            Box thing =
-                    pin.offsets() == null
-                            ? first.bounds()
-                            : Box.union(things.stream().map(DrawnElement::bounds).toList());
-            if (pin.offsets() != null) {
-                drawing.add(
-                        new Shape.Plate(
-                                thing.inset(-FRAME),
-                                FRAME_RADIUS,
-                                null,
-                                Tint.of(Ink.ACCENT),
-                                FRAME,
-                                Shape.Dash.SOLID));
+            for (End end : ends) {
+                if (end.role == DrawnElement.Role.RECORD) {
+                    drawing.add(
+                            new Shape.Plate(
+                                    end.box.inset(-FRAME),
+                                    FRAME_RADIUS,
+                                    null,
+                                    Tint.of(Ink.ACCENT),
+                                    FRAME,
+                                    Shape.Dash.SOLID));
+                }
             }
             String text = drawing.fit(pin.phrase(), WIDTH_MAX, TextStyle.STRONG);
-            boolean isLog = first.role() == DrawnElement.Role.REPLICA;
-            Box box =
-                    pin.offsets() == null
-                            ? written(text, thing, stage)
-                                    .orElseGet(() -> callout.draw(thing, isLog, text, Ink.ACCENT))
-                            : callout.drawAtRecords(thing, text, Ink.ACCENT);
+            End start = ends.getFirst();
+            Optional<Box> onArrow =
+                    ends.size() == 1
+                            ? Optional.empty()
+                            : new PinArrow(callout, start.forArrow(), ends.getLast().forArrow())
+                                    .draw(text, Ink.ACCENT);
             drawing.sign(
                     "pin-" + i,
                     text,
-                    box,
+                    onArrow.orElseGet(() -> beside(start, text, callout, stage)),
                     new SignMeaning(Sign.PIN, pin.subjects(), pin.offsets(), Ink.ACCENT));
         }
+    }
+
+    private static Box beside(End thing, String text, Callout callout, Drawing stage) {
+        if (thing.role == DrawnElement.Role.RECORD) {
+            return callout.drawAtRecords(thing.box, text, Ink.ACCENT);
+        }
+        boolean isLog = thing.role == DrawnElement.Role.REPLICA;
+        return written(text, thing.box, stage)
+                .orElseGet(() -> callout.draw(thing.box, isLog, text, Ink.ACCENT));
     }
 
     /// Where a thing has the word already.
@@ -86,16 +120,21 @@ final class Pins {
     }
 
     /// Of several replicas, the leader stands for the partition.
-    private static List<DrawnElement> things(Reference pin, Drawing stage, Snapshot snapshot) {
-        if (pin.things().isEmpty()) {
-            return List.of();
-        }
-        Sign sign = pin.offsets() == null ? null : Sign.RECORDS;
-        Reference thing = new Reference("", "", "", true, "", sign, pin.things(), pin.offsets());
+    private static Optional<End> end(Reference thing, Drawing stage, Snapshot snapshot) {
         List<DrawnElement> all = NamedElements.of(thing, stage.elements()).elements();
         List<DrawnElement> leading =
                 all.stream().filter(each -> isOfLeader(each, snapshot)).toList();
-        return leading.isEmpty() ? all : leading;
+        List<DrawnElement> meant = leading.isEmpty() ? all : leading;
+        if (meant.isEmpty()) {
+            return Optional.empty();
+        }
+        DrawnElement first = meant.getFirst();
+        return Optional.of(
+                thing.sign() == Sign.RECORDS
+                        ? new End(
+                                Box.union(meant.stream().map(DrawnElement::bounds).toList()),
+                                DrawnElement.Role.RECORD)
+                        : new End(first.bounds(), first.role()));
     }
 
     private static boolean isOfLeader(DrawnElement element, Snapshot snapshot) {

@@ -11,6 +11,7 @@ import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.DrawingInput;
 import dev.vitrine.ui.draw.DrawingSource;
+import dev.vitrine.ui.draw.DrawingSource.Gesture;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.draw.RecordHighlight;
@@ -404,12 +405,18 @@ public final class StageLayout implements DrawingSource {
         if (program.isPresent()) {
             rested = null;
             motion.clear();
-            return new StreamsPicture(program.get(), input, content, contents, measure).draw();
+            return Pins.onChart(
+                    new StreamsPicture(program.get(), input, content, contents, measure).draw(),
+                    content,
+                    measure);
         }
         if (GroupsSideBySide.isWanted(options)) {
             rested = null;
             motion.clear();
-            return new GroupsSideBySide(input, content, contents, measure).draw();
+            return Pins.onChart(
+                    new GroupsSideBySide(input, content, contents, measure).draw(),
+                    content,
+                    measure);
         }
         StageDrawing there = arranged(content, input, measure);
         if (there.arrangement().level() != shown) {
@@ -569,12 +576,12 @@ public final class StageLayout implements DrawingSource {
         };
     }
 
-    private static Drawing empty(DrawingInput input, TextMeasure measure) {
+    private Drawing empty(DrawingInput input, TextMeasure measure) {
         DrawingBuilder drawing = new DrawingBuilder(measure);
         drawing.labelCentred(
                 input.width() / 2,
                 input.height() / 2,
-                say("No brokers yet"),
+                say(options.isLesson() ? "The brokers are starting" : "No brokers yet"),
                 TextStyle.TITLE,
                 Tint.of(Ink.MUTED),
                 Tint.of(Ink.STAGE));

@@ -71,8 +71,8 @@ final class LessonPictures extends StillLesson {
     private static final double HEIGHT = 84;
     private static final double AIR = 12;
 
-    /// The signs that a text has named so far. Such a picture is better than one where the sign
-    /// only appears.
+    /// The signs that an explanation has named so far. Such a picture is better than one where the
+    /// sign only appears.
     private static final Set<Sign> NAMED = EnumSet.noneOf(Sign.class);
 
     private static final Map<Sign, BufferedImage> FOUND = new EnumMap<>(Sign.class);
@@ -154,7 +154,10 @@ final class LessonPictures extends StillLesson {
         Map<Sign, Box> wanted = new EnumMap<>(Sign.class);
         for (Reference each : window.model().shownReferences()) {
             List<DrawnElement> named = NamedElements.of(each, all).elements();
-            if (each.sign() != null && !named.isEmpty() && NAMED.add(each.sign())) {
+            if (each.sign() != null && !named.isEmpty() && !NAMED.contains(each.sign())) {
+                if (each.isResult()) {
+                    NAMED.add(each.sign());
+                }
                 wanted.put(each.sign(), named.getFirst().bounds());
             }
         }

@@ -3,6 +3,7 @@ package dev.vitrine.ui.stage.chart;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.projection.snapshot.GroupHistory.MemberPast;
@@ -223,6 +224,16 @@ record GroupColumn(
             SignMeaning meaning = SignMeaning.of(Sign.STATE, Ink.WARNING_TEXT, subject);
             return CardBadge.pill(
                     "state-client-" + client.name(), say("not in yet"), true, meaning);
+        }
+        for (Reference pin : content.options().references()) {
+            if (pin.sign() == Sign.PIN && pin.subjects().equals(List.of(subject))) {
+                // The chart has no free place near the card.
+                return CardBadge.pill(
+                        "word-client-" + client.name(),
+                        pin.phrase(),
+                        true,
+                        SignMeaning.of(Sign.NOTE, Ink.ACCENT, subject));
+            }
         }
         ClientState state = ClientState.of(client, content, contents);
         return state == null || state == ClientState.WORKING ? null : state.pill(client.name());

@@ -45,7 +45,7 @@ public record NamedElements(Reference reference, List<DrawnElement> elements) {
     /// The elements that stand for a thing itself, and for no sign of it.
     public static List<DrawnElement> ofThing(Subject thing, List<DrawnElement> all) {
         List<Target> things = List.of(new Target.OfThing(thing));
-        return of(new Reference("", "", "", false, "", null, things, null), all).elements();
+        return of(Reference.to(null, things, null), all).elements();
     }
 
     private static boolean isNamed(
