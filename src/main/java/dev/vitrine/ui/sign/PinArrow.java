@@ -23,13 +23,16 @@ public final class PinArrow {
     private static final double PEN = 2.5;
     private static final double HEAD = 9;
 
-    /// From a thing to the arrow, and from the words to each end of the arrow.
+    /// From a thing to the arrow.
     private static final double AIR = 8;
 
     /// Between two points of a curve that are checked and drawn.
     private static final double STEP = 5;
 
     private static final double LENGTH_MIN = 40;
+
+    /// The words leave this much of each end of the arrow free.
+    private static final double END_FREE = 20;
 
     /// How far a curve keeps the direction in which it leaves a thing.
     private static final List<Double> BULGES = List.of(20.0, 45.0, 80.0, 130.0);
@@ -38,7 +41,10 @@ public final class PinArrow {
     private static final List<Double> ALONG_SIDE = List.of(0.5, 0.15, 0.85);
 
     /// Where the words may stand, as shares of the curve, the best first.
-    private static final List<Double> ALONG_CURVE = List.of(0.5, 0.4, 0.6, 0.3, 0.7);
+    private static final List<Double> ALONG_CURVE = List.of(0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8);
+
+    /// How many pixels of a longer way are as bad as words on a card that they are not about.
+    private static final double OTHER_CARD_COST = 250;
 
     /// What lies at a point of a curve.
     private enum Ground {
@@ -102,11 +108,15 @@ public final class PinArrow {
     private final Box area;
     private final Box from;
     private final Box to;
+    private final List<Box> others;
 
     /// Many curves pass the same points.
     private final Map<Point, Ground> grounds = new HashMap<>();
 
-    public PinArrow(Callout callout, Box from, Box to) {
+    /// @param others the cards that the words should avoid, because they would seem to be about
+    ///   them
+    public PinArrow(Callout callout, Box from, Box to, List<Box> others) {
+        this.others = others;
         this.drawing = callout.drawing();
         this.taken = callout.taken();
         this.area = callout.area();
@@ -125,7 +135,10 @@ public final class PinArrow {
             }
             double cost = cost(curve, least);
             Box place = cost < least ? place(curve, drawing.pillWidth(text)) : null;
-            if (place != null) {
+            if (place != null && isOnOther(place)) {
+                cost += OTHER_CARD_COST;
+            }
+            if (place != null && cost < least) {
                 least = cost;
                 best = curve;
                 words = place;
@@ -207,6 +220,7 @@ public final class PinArrow {
     /// On the curve, or else beside it; null if there is no room.
     private @Nullable Box place(Curve curve, double width) {
         double height = DrawingBuilder.PILL_HEIGHT;
+        Box onOther = null;
         for (Point shift :
                 List.of(
                         new Point(0, 0),
@@ -222,18 +236,25 @@ public final class PinArrow {
                                 Math.rint(at.y() + shift.y() - height / 2),
                                 width,
                                 height);
-                Box wider = box.inset(-AIR - HEAD / 2);
+                Box wider = box.inset(-END_FREE);
                 if (area.contains(box)
                         && !wider.contains(curve.from.x, curve.from.y)
                         && !wider.contains(curve.to.x, curve.to.y)
                         && !box.overlaps(from)
                         && !box.overlaps(to)
                         && taken.isFree(box.inset(-1))) {
-                    return box;
+                    if (!isOnOther(box)) {
+                        return box;
+                    }
+                    onOther = onOther == null ? box : onOther;
                 }
             }
         }
-        return null;
+        return onOther;
+    }
+
+    private boolean isOnOther(Box words) {
+        return others.stream().anyMatch(words::overlaps);
     }
 
     /// The line has gaps for the words, and for what it passes behind.

@@ -76,7 +76,7 @@ final class Pins {
                 continue;
             }
             for (End end : ends) {
-                if (end.role == DrawnElement.Role.RECORD) {
+                if (end.role == DrawnElement.Role.RECORD || isEmptyLog(end, stage)) {
                     drawing.add(
                             new Shape.Plate(
                                     end.box.inset(-FRAME),
@@ -92,7 +92,11 @@ final class Pins {
             Optional<Box> onArrow =
                     ends.size() == 1
                             ? Optional.empty()
-                            : new PinArrow(callout, start.forArrow(), ends.getLast().forArrow())
+                            : new PinArrow(
+                                            callout,
+                                            start.forArrow(),
+                                            ends.getLast().forArrow(),
+                                            otherBrokers(ends, stage))
                                     .draw(text, Ink.ACCENT);
             drawing.sign(
                     "pin-" + i,
@@ -100,6 +104,23 @@ final class Pins {
                     onArrow.orElseGet(() -> beside(start, text, callout, stage)),
                     new SignMeaning(Sign.PIN, pin.subjects(), pin.offsets(), Ink.ACCENT));
         }
+    }
+
+    /// It has no edge that a word could point to.
+    private static boolean isEmptyLog(End end, Drawing stage) {
+        return end.role == DrawnElement.Role.REPLICA
+                && stage.elements().stream()
+                        .noneMatch(each ->
+                                each.role() == DrawnElement.Role.RECORD
+                                        && each.bounds().overlaps(end.box));
+    }
+
+    private static List<Box> otherBrokers(List<End> ends, Drawing stage) {
+        return stage.elements().stream()
+                .filter(each -> each.role() == DrawnElement.Role.BROKER)
+                .map(DrawnElement::bounds)
+                .filter(card -> ends.stream().noneMatch(end -> card.overlaps(end.box)))
+                .toList();
     }
 
     private static Box beside(End thing, String text, Callout callout, Drawing stage) {
