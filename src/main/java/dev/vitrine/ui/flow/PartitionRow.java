@@ -256,7 +256,7 @@ final class PartitionRow {
                             "",
                             room,
                             new SignMeaning(null, List.of(subject()), null, Ink.hueText(hue)));
-            if (density.hasOffsets()) {
+            if (density.hasOffsets() && count() > 0) {
                 sheet.drawing()
                         .sign(
                                 row.id("offsets"),

@@ -42,6 +42,7 @@ abstract class GridLesson {
     final CannedRecords records = new CannedRecords();
     @Nullable StepNeeds needs;
     StageAnswers answers = StageAnswers.NONE;
+    Lesson.Picture picture = Lesson.Picture.AUTO;
     double width = 1_150;
     double height = 440;
 
@@ -102,7 +103,7 @@ abstract class GridLesson {
     void playChapterWithoutBrokers(Subject... needed) {
         Outlook outlook =
                 new Outlook(
-                        Lesson.Picture.AUTO,
+                        picture,
                         references,
                         Set.of(),
                         ExpectedLogs.NONE,

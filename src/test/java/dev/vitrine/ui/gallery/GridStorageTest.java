@@ -7,6 +7,7 @@ import dev.vitrine.event.Event;
 import dev.vitrine.event.ShareChange;
 import dev.vitrine.event.ShareRange;
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.projection.snapshot.Snapshot.Range;
@@ -100,5 +101,16 @@ class GridStorageTest extends GridLesson {
         assertThat(texts(refer(Sign.LOCKED, new Range(7, 10), FIRST)))
                 .isNotEmpty()
                 .allMatch(text -> text.contains("cem"));
+    }
+
+    @Test
+    void anEmptyLogHasNoOffsetsInThePictureOfTopics() {
+        picture = Lesson.Picture.TOPICS;
+        height = 700;
+        script.topic("bills", List.of(List.of(1)));
+        Reference empty = refer(Sign.OFFSETS, null, new Subject.OfPartition("bills", 0));
+
+        assertThat(texts(refer(Sign.OFFSETS, null, FIRST))).hasSize(1);
+        assertThat(texts(empty)).isEmpty();
     }
 }
