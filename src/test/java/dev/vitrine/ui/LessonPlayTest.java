@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vitrine.lesson.AnswerResult;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Question;
+import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.ui.course.LessonPlay;
@@ -97,6 +98,27 @@ final class LessonPlayTest {
                     .isEqualTo(!model.explanationProperty().get().isEmpty());
         }
         assertThat(model.explanationProperty().get()).isEqualTo("All three.");
+    }
+
+    @Test
+    void aPinAppearsTogetherWithItsExplanation() {
+        LessonLibrary library = new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH);
+        Lesson lesson = library.read(library.find("first-record").orElseThrow());
+        LessonModel model = new LessonModel();
+        LessonPlay play =
+                new LessonPlay(
+                        lesson, model, () -> Snapshot.EMPTY, Runnable::run, _ -> {}, Pacing.NONE);
+        Lesson.Step step = lesson.chapters().getFirst().steps().getFirst();
+        play.onStep("1.1", step);
+
+        play.onReferences(step.guidance().references());
+        assertThat(model.references().allProperty().get())
+                .isNotEmpty()
+                .noneMatch(each -> each.sign() == Sign.PIN);
+
+        play.onExplanation(step.explanation());
+        assertThat(model.references().allProperty().get())
+                .anyMatch(each -> each.sign() == Sign.PIN);
     }
 
     private static void beginAStepWithValues(Lesson lesson, LessonPlay play) {

@@ -15,6 +15,7 @@ import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Outcome;
 import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.Reference;
+import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.ViewDirective;
 import dev.vitrine.lesson.file.AnswerSheet;
@@ -76,6 +77,10 @@ public final class LessonPlay implements Audience {
 
     /// Whether this step has an explanation. Only used on the player's thread.
     private boolean explains;
+
+    /// The step's references with its pins, which appear with the explanation. Only used on the
+    /// player's thread.
+    private List<Reference> referencesToCome = List.of();
 
     /// The verdict that appears with the explanation. Only used on the player's thread.
     private @Nullable AnswerResult verdictToCome;
@@ -258,6 +263,7 @@ public final class LessonPlay implements Audience {
         explanationToCome = "";
         explains = !step.explanation().isEmpty();
         verdictToCome = null;
+        referencesToCome = List.of();
         pacing.followNextRecord();
         show(() -> {
             List<CommandOutput> before = lessonModel.references().outputsProperty().get();
@@ -278,7 +284,10 @@ public final class LessonPlay implements Audience {
 
     @Override
     public void onReferences(List<Reference> references) {
-        show(() -> lessonModel.references().allProperty().set(references));
+        referencesToCome = references;
+        List<Reference> shown =
+                references.stream().filter(each -> !explains || each.sign() != Sign.PIN).toList();
+        show(() -> lessonModel.references().allProperty().set(shown));
     }
 
     @Override
@@ -468,12 +477,14 @@ public final class LessonPlay implements Audience {
         }
     }
 
-    /// Shows an explanation and its verdict as soon as the picture has caught up.
+    /// Shows an explanation, its verdict and its pins as soon as the picture has caught up.
     public void explain(String text) {
         awaitPicture();
         AnswerResult verdict = verdictToCome;
+        List<Reference> references = referencesToCome;
         show(() -> {
             reveal(verdict);
+            lessonModel.references().allProperty().set(references);
             lessonModel.explanationProperty().set(text);
         });
     }
