@@ -327,8 +327,8 @@ public enum Function {
     ERRORS(
             "errors",
             NUMBER,
-            "the number of responses with an error that a client received; for a consumer, since it"
-                    + " last started",
+            "the number of responses with an error that a client received since it last started or"
+                    + " was configured",
             CLIENT,
             ERROR),
     LOCKED_BY(

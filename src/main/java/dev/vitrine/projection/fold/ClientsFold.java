@@ -65,8 +65,6 @@ public final class ClientsFold implements Copyable {
         // A client that starts again keeps its place, and continues its totals.
         if (before != null) {
             client.lost = before.lost;
-            // The errors of a consumer explain where its present run began.
-            client.errors = client.produces ? before.errors : client.errors;
             client.produced = client.produces ? before.produced : null;
             client.consumed = client.consumes ? before.consumed : null;
         }
@@ -468,7 +466,7 @@ public final class ClientsFold implements Copyable {
         final Counts requests = new Counts();
         final Counts requestBytes = new Counts();
         final Counts responseBytes = new Counts();
-        Counts errors = new Counts();
+        final Counts errors = new Counts();
 
         /// @param outside null for a client of the app
         Client(String name, @Nullable OutsideClientFold outside) {

@@ -50,32 +50,6 @@ final class ClientsTest extends EventsByHand {
     }
 
     @Test
-    void aProducerThatStartsAgainKeepsItsErrors() {
-        start("shop", ClientKind.PRODUCER, "");
-        connect("shop", 1, 1);
-        emit(
-                new Event.RequestReceived(
-                        1, now, 1, Event.OUTSIDE, "shop", "Produce", 9, 1, 80, "", Map.of()));
-        emit(
-                new Event.ResponseSent(
-                        1,
-                        now,
-                        1,
-                        Event.OUTSIDE,
-                        "shop",
-                        "Produce",
-                        1,
-                        40,
-                        0,
-                        "MESSAGE_TOO_LARGE"));
-        assertThat(client("shop").errors()).containsEntry("MESSAGE_TOO_LARGE", 1L);
-
-        start("shop", ClientKind.PRODUCER, "");
-
-        assertThat(client("shop").errors()).containsEntry("MESSAGE_TOO_LARGE", 1L);
-    }
-
-    @Test
     void aConsumerThatStartsAgainHasItsTotalsBeforeItsFirstReport() {
         start("cook", ClientKind.CONSUMER, "kitchen");
         emit(new Event.ConsumerProgressed(Event.OUTSIDE, now, "cook", 4, 1, Map.of()));
