@@ -83,8 +83,6 @@ final class TextsAreNotReadBackTest {
                             "ui.stage.content.BrokerNeeds", "whether a lesson speaks of replicas"),
                     Map.entry("ui.stage.MovingShapes", "the numbers in a label, to move it"),
                     Map.entry("ui.log.CellNames", "the number at the end of a key"),
-                    Map.entry("ui.stage.rule.CleanupRule", "the value of retention.ms"),
-                    Map.entry("ui.stage.rule.StorageRule", "the value of retention.bytes"),
                     Map.entry("ui.stage.rule.ObstacleRule", "words, to shorten them"),
                     Map.entry("ui.stage.content.StageContent", "whether a lesson names a setting"),
                     Map.entry("ui.stage.content.StepNeeds", "Kafka's names in an ACL"),
