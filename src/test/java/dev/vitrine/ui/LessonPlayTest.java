@@ -103,13 +103,13 @@ final class LessonPlayTest {
     @Test
     void aPinAppearsTogetherWithItsExplanation() {
         LessonLibrary library = new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH);
-        Lesson lesson = library.read(library.find("first-record").orElseThrow());
+        Lesson lesson = library.read(library.find("why-kafka").orElseThrow());
         LessonModel model = new LessonModel();
         LessonPlay play =
                 new LessonPlay(
                         lesson, model, () -> Snapshot.EMPTY, Runnable::run, _ -> {}, Pacing.NONE);
-        Lesson.Step step = lesson.chapters().getFirst().steps().getFirst();
-        play.onStep("1.1", step);
+        Lesson.Step step = lesson.chapters().getFirst().steps().get(2);
+        play.onStep("1.3", step);
 
         play.onReferences(step.guidance().references());
         assertThat(model.references().allProperty().get())
