@@ -847,10 +847,11 @@ public record Snapshot(
             List<TopicView> otherTopics,
             List<ClientView> otherClients,
             List<GroupView> otherGroups) {
-        return with(otherTopics, otherClients, otherGroups, diagnostics);
+        return with(nodes, otherTopics, otherClients, otherGroups, diagnostics);
     }
 
     public Snapshot with(
+            List<NodeView> otherNodes,
             List<TopicView> otherTopics,
             List<ClientView> otherClients,
             List<GroupView> otherGroups,
@@ -858,7 +859,7 @@ public record Snapshot(
         return new Snapshot(
                 atMs,
                 controller,
-                nodes,
+                otherNodes,
                 otherTopics,
                 missingTopics,
                 otherClients,

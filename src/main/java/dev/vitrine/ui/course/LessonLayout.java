@@ -592,7 +592,9 @@ public final class LessonLayout {
             time.act();
         }
         Turn turn = model.turnProperty().get();
-
+        if (action.verb() == DrawingAction.Verb.KILL) {
+            flow().catchUpWhenDown(action.node());
+        }
         if (action.verb() != DrawingAction.Verb.TURN) {
             brokers.accept(action);
         } else if (time != null && turn != null && action.node() < turn.actions().size()) {

@@ -220,11 +220,11 @@ final class TravellingRecordsTest {
     }
 
     @Test
-    void nothingTravelsFromABrokerThatHasDied() {
+    void nothingTravelsFromABrokerThatTheStudentHasKilled() {
         kitchenHasFetchedThreeOrders();
         draw(script.snapshot(), 0);
         script.consumed("ann", 3);
-
+        stage.flow().catchUpWhenDown(1);
         draw(script.snapshot(), 100);
         assertThat(stage.flow().ways()).hasSize(1);
 
@@ -233,6 +233,22 @@ final class TravellingRecordsTest {
 
         assertThat(stage.flow().at(killed, RecordContents.NONE::readsSince, 200)).isSameAs(killed);
         assertThat(stage.flow().ways()).isEmpty();
+    }
+
+    @Test
+    void aBrokerThatTheLessonKillsDiesAfterItsRecordsHaveArrived() {
+        kitchenHasFetchedThreeOrders();
+        draw(script.snapshot(), 0);
+        script.consumed("ann", 3);
+        draw(script.snapshot(), 100);
+        long arrivesMs = stage.flow().ways().getFirst().arrivesMs();
+        script.end(1, Event.Ending.KILLED);
+        Snapshot killed = script.snapshot();
+
+        assertThat(stage.flow().at(killed, RecordContents.NONE::readsSince, 200).nodes())
+                .allMatch(Snapshot.NodeView::isUp);
+        assertThat(stage.flow().at(killed, RecordContents.NONE::readsSince, arrivesMs).nodes())
+                .noneMatch(Snapshot.NodeView::isUp);
     }
 
     /// The ledger knows the reads, but the consumer has not reported them yet.

@@ -14,6 +14,7 @@ import dev.vitrine.projection.snapshot.Snapshot.Consumed;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.projection.snapshot.Snapshot.Lag;
 import dev.vitrine.projection.snapshot.Snapshot.Message;
+import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.Produced;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
@@ -132,6 +133,7 @@ public final class RecordFlow {
     private final Map<String, Delayed<TableChanged>> tables = new LinkedHashMap<>();
 
     private final List<Way> ways = new ArrayList<>();
+    private final LateDeaths deaths = new LateDeaths();
     private @Nullable Snapshot seen;
     private Snapshot shown = Snapshot.EMPTY;
     private long shownAtMs;
@@ -142,6 +144,9 @@ public final class RecordFlow {
 
     private @Nullable TopicPartition followed;
     private long followedOffset;
+
+    /// The broker that the student has just killed; -1 for none.
+    private int killed = -1;
 
     /// The flow of a second cluster; null for none.
     private @Nullable RecordFlow right;
@@ -176,9 +181,18 @@ public final class RecordFlow {
         delivered.clear();
         tables.clear();
         ways.clear();
+        deaths.clear();
         seen = null;
         follows = false;
         followed = null;
+        killed = -1;
+    }
+
+    /// The student kills a broker. As soon as it is down, the picture shows all that has happened,
+    /// so that nothing travels over its broken lines.
+    public void catchUpWhenDown(int node) {
+        killed = node;
+        onRight(other -> other.catchUpWhenDown(node));
     }
 
     /// Follows the next new record slowly from its producer to the acknowledgement.
@@ -220,8 +234,9 @@ public final class RecordFlow {
     /// @param frameMs the pulse's time
     @SuppressWarnings("ReferenceEquality") // An unchanged snapshot is the same object.
     public Snapshot at(Snapshot now, Reads reads, long frameMs) {
-        if (now != seen && hasLostBroker(now)) {
-            // The picture catches up, so that nothing travels to or from a dead broker.
+        NodeView node = now.node(killed);
+        if (node != null && !node.isUp()) {
+            killed = -1;
             ways.clear();
             seen = null;
         }
@@ -236,15 +251,6 @@ public final class RecordFlow {
         shownAtMs = frameMs;
         shown = show(now, frameMs);
         return shown;
-    }
-
-    private boolean hasLostBroker(Snapshot now) {
-        Snapshot before = seen;
-        return before != null
-                && now.nodes().stream()
-                        .filter(node -> node.broker() && !node.isUp())
-                        .map(node -> before.node(node.id()))
-                        .anyMatch(was -> was != null && was.isUp());
     }
 
     // ---- when things are shown -----------------------------------------------------------------
@@ -537,6 +543,7 @@ public final class RecordFlow {
     // ---- what is shown -------------------------------------------------------------------------
 
     private Snapshot show(Snapshot now, long frameMs) {
+        List<NodeView> nodes = deaths.shown(now.nodes(), ways);
         if (!isMoving(frameMs) && ways.isEmpty()) {
             return now;
         }
@@ -556,7 +563,7 @@ public final class RecordFlow {
                 now.diagnostics().tables().stream()
                         .map(table -> requireNonNull(tables.get(table.table())).at(frameMs))
                         .toList();
-        return now.with(topics, clients, groups, now.diagnostics().withTables(shownTables));
+        return now.with(nodes, topics, clients, groups, now.diagnostics().withTables(shownTables));
     }
 
     private PartitionView show(PartitionView partition, long frameMs) {
