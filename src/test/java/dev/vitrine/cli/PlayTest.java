@@ -89,6 +89,24 @@ final class PlayTest {
                                 + advice);
     }
 
+    /// The two records are neighbours.
+    @Test
+    void checkWarnsOfAnArrowWithoutRoom() throws IOException {
+        Path pinned = folder.resolve("pinned.json");
+        Files.writeString(
+                pinned,
+                Files.readString(LESSON)
+                        .replace(
+                                "[records](orders-0 0..9)",
+                                "[records](pin: orders-0 3 -> orders-0 4)"));
+
+        assertThat(run("play", pinned + "", "--headless", "--check")).as(err.toString()).isZero();
+        assertThat(out.toString())
+                .contains(
+                        "warning: In step 1.1 on a projector, the arrow of \"records\" has no"
+                                + " room");
+    }
+
     @Test
     void failedFactIsNamedByCheck() throws IOException {
         Path wrong = folder.resolve("wrong.json");

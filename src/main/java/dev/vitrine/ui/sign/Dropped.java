@@ -9,6 +9,8 @@ public record Dropped(SignMeaning meaning, Cause cause) implements DrawnElement.
 
     public enum Cause {
         NO_ROOM,
+        /// A pin has only its word, because its arrow has no room.
+        NO_ARROW,
         /// Only the brokers' cards have this sign, and they have no room.
         NOT_IN_GRID
     }

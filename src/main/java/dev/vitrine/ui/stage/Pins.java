@@ -15,6 +15,7 @@ import dev.vitrine.ui.draw.TakenPlaces;
 import dev.vitrine.ui.draw.TextMeasure;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.sign.Callout;
+import dev.vitrine.ui.sign.Dropped;
 import dev.vitrine.ui.sign.PinArrow;
 import dev.vitrine.ui.stage.content.NamedElements;
 import dev.vitrine.ui.stage.content.StageContent;
@@ -98,11 +99,16 @@ final class Pins {
                                             ends.getLast().forArrow(),
                                             otherBrokers(ends, stage))
                                     .draw(text, Ink.ACCENT);
+            SignMeaning meaning =
+                    new SignMeaning(Sign.PIN, pin.subjects(), pin.offsets(), Ink.ACCENT);
+            if (ends.size() > 1 && onArrow.isEmpty()) {
+                drawing.add(new Dropped(meaning, Dropped.Cause.NO_ARROW).element("pin-" + i));
+            }
             drawing.sign(
                     "pin-" + i,
                     text,
                     onArrow.orElseGet(() -> beside(start, text, callout, stage)),
-                    new SignMeaning(Sign.PIN, pin.subjects(), pin.offsets(), Ink.ACCENT));
+                    meaning);
         }
     }
 

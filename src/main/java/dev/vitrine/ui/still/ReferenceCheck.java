@@ -15,6 +15,7 @@ import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.draw.HeadlessDrawing;
 import dev.vitrine.ui.model.ShownQuestion;
+import dev.vitrine.ui.sign.Dropped;
 import dev.vitrine.ui.stage.AnswerMarks;
 import dev.vitrine.ui.stage.content.NamedElements;
 import dev.vitrine.ui.still.LessonScreenshots.Format;
@@ -181,6 +182,12 @@ public final class ReferenceCheck extends StillLesson {
                                                     where,
                                                     problem,
                                                     named.advice(stage.drawing().elements()))));
+            if (each.ends().size() > 1
+                    && named.isDropped(Dropped.Cause.NO_ARROW, stage.drawing().elements())) {
+                findings.crowded(
+                        "In step %s %s, the arrow of \"%s\" has no room, so only its word is shown. Use a shorter word, or two things that are further apart."
+                                .formatted(name, where, each.phrase()));
+            }
         }
         ShownQuestion asked = window.model().questionProperty().get();
         if (asked != null && asked.waits()) {

@@ -8,6 +8,7 @@ import dev.vitrine.lesson.ViewDirective.Target;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.Drawing;
+import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.LayoutFaults;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.stage.content.NamedElements;
@@ -71,6 +72,7 @@ final class PinArrowTest extends GridLesson {
                         .as(from + " to " + to)
                         .isTrue();
                 assertThat(drawing.element("pin-0")).isNotNull();
+                assertThat(drawing.element("dropped-pin-0")).isNull();
             }
         }
     }
@@ -80,6 +82,10 @@ final class PinArrowTest extends GridLesson {
         pin(THINGS.getFirst(), new Subject.OfClient("cem"));
 
         assertThat(draw().element("pin-0")).isNull();
+        List<DrawnElement> all = draw().elements();
+        assertThat(NamedElements.of(references.getFirst(), all).advice(all))
+                .startsWith(
+                        "The end of the arrow is not on the stage. What it names does not exist");
         assertThat(arrow(draw())).isEmpty();
     }
 }

@@ -142,17 +142,23 @@ public record NamedElements(Reference reference, List<DrawnElement> elements) {
                 lacksBrokers
                         ? "Use fewer partitions, topics or groups."
                         : "Use fewer brokers, partitions or groups, or shorter names.";
-        for (DrawnElement each : all) {
-            if (each.value() instanceof Dropped(SignMeaning meaning, Dropped.Cause cause)
-                    && meaning.sign() == sign
-                    && reference.subjects().stream().allMatch(meaning::isAbout)) {
-                return switch (cause) {
-                    case NO_ROOM -> "It has no room. " + fewer;
-                    case NOT_IN_GRID ->
-                            "This cluster needs the grid, which lacks this sign. Use one broker or"
-                                    + " one partition, or refer to another sign.";
-                };
+        List<Reference> ends = reference.ends();
+        for (int i = 0; i < ends.size(); i++) {
+            NamedElements end = of(ends.get(i), all);
+            if (end.elements.isEmpty()) {
+                String which =
+                        ends.size() == 1
+                                ? "The thing of the pin"
+                                : i == 0 ? "The start of the arrow" : "The end of the arrow";
+                return which + " is not on the stage. " + end.advice(all);
             }
+        }
+        if (isDropped(Dropped.Cause.NO_ROOM, all)) {
+            return "It has no room. " + fewer;
+        }
+        if (isDropped(Dropped.Cause.NOT_IN_GRID, all)) {
+            return "This cluster needs the grid, which lacks this sign. Use one broker or"
+                    + " one partition, or refer to another sign.";
         }
         boolean areThere =
                 reference.subjects().stream()
@@ -188,6 +194,19 @@ public record NamedElements(Reference reference, List<DrawnElement> elements) {
         return "The sign is %s. It is drawn only while it is true. Wait for it, and refer to it in explain. If it is at old records, name their offsets."
                         .formatted(sign.meaning())
                 + (lacksBrokers ? " A picture without brokers has fewer signs than the grid." : "");
+    }
+
+    /// Whether the stage has left it out, or a part of it.
+    ///
+    /// @param all the elements of the drawing
+    public boolean isDropped(Dropped.Cause cause, List<DrawnElement> all) {
+        return all.stream()
+                .anyMatch(each ->
+                        each.value() instanceof Dropped dropped
+                                && dropped.cause() == cause
+                                && dropped.meaning().sign() == reference.sign()
+                                && reference.subjects().stream()
+                                        .allMatch(dropped.meaning()::isAbout));
     }
 
     private long firstMissing(Range wanted) {
