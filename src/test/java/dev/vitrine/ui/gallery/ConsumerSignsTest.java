@@ -7,6 +7,7 @@ import dev.vitrine.event.Event.GroupMember;
 import dev.vitrine.event.Event.RebalanceStep;
 import dev.vitrine.event.Reason;
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
@@ -40,6 +41,7 @@ import dev.vitrine.ui.stage.part.ClientPlaces;
 import dev.vitrine.ui.stage.wire.LinkLines;
 import dev.vitrine.ui.stage.wire.Routes;
 import dev.vitrine.ui.theme.Theme;
+import dev.vitrine.workload.ConsumerPlan;
 import dev.vitrine.workload.ReceivedRecord;
 import dev.vitrine.workload.ledger.GroupPosition;
 import dev.vitrine.workload.ledger.RecordFate;
@@ -61,6 +63,7 @@ class ConsumerSignsTest {
     private final ClusterScript script = new ClusterScript();
     private final Records records = new Records();
     private final List<ReceivedRecord> received = new ArrayList<>();
+    private final List<Action> actions = new ArrayList<>();
     private RecordContents contents = records;
 
     /// The records of the shop, and what the kitchen has read of them.
@@ -136,7 +139,8 @@ class ConsumerSignsTest {
             stage.setContents(contents);
             stage.setReceived((_, _, _) -> received);
             stage.setOptions(
-                    new StageOptions(true, EnumSet.allOf(Term.class), List.of(), references, null));
+                    new StageOptions(
+                            true, EnumSet.allOf(Term.class), List.of(), actions, references, null));
             return stage.draw(input, new FontMeasure());
         });
     }
@@ -229,6 +233,21 @@ class ConsumerSignsTest {
         script.answer("ann", 1, "FETCH", "OFFSET_OUT_OF_RANGE");
         assertThat(texts(Sign.START).getFirst())
                 .endsWith("the record at its offset was gone, so it began at the end");
+    }
+
+    @Test
+    void closedConsumerDoesNotShowTheResetThatTheStepReplaces() {
+        orders(1);
+        annReads(Map.of("auto.offset.reset", "earliest"), 0);
+        script.emit(new Event.ClientStopped(Event.OUTSIDE, script.nowMs(), "ann", Reason.NONE));
+        assertThat(texts(Sign.START)).hasSize(1);
+
+        actions.add(
+                new Action.StartConsumer(
+                        ConsumerPlan.of("ann", "kitchen", "orders")
+                                .with("auto.offset.reset", "latest")));
+
+        assertThat(texts(Sign.START)).isEmpty();
     }
 
     @Test

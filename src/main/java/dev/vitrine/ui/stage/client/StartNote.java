@@ -3,6 +3,7 @@ package dev.vitrine.ui.stage.client;
 import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.projection.snapshot.RequestApi;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /// Says what a consumer's `auto.offset.reset` is, and whether it decided where the consumer began.
 /// A consumer asks a broker for the ends of a log only when it has no valid committed offset.
@@ -38,6 +40,9 @@ record StartNote(NoteOnCard note, StageClient consumer) {
             return List.of();
         }
         String reset = new ShownConsumer(note.client().settings()).reset();
+        if (!consumer.isHere() && startsWithOther(reset)) {
+            return List.of();
+        }
         boolean hasFailed =
                 note.client().errors().containsKey(OUT_OF_RANGE)
                         && !note.client().exception().isEmpty();
@@ -57,6 +62,23 @@ record StartNote(NoteOnCard note, StageClient consumer) {
             lines.addAll(note.words(outcome, TextStyle.STRONG, Ink.TEXT));
         }
         return note.of(Sign.START, ink, lines);
+    }
+
+    /// Whether the step starts it again with another value, which the text is about.
+    private boolean startsWithOther(String reset) {
+        boolean isNamedBefore =
+                note.content().options().references().stream()
+                        .anyMatch(each -> each.sign() == Sign.START && !each.isResult());
+        List<String> values =
+                note.content().options().actions().stream()
+                        .flatMap(action ->
+                                action instanceof Action.StartConsumer(var plan)
+                                                && plan.name().equals(consumer.name())
+                                        ? Stream.ofNullable(
+                                                plan.settings().get(ShownConsumer.RESET))
+                                        : Stream.empty())
+                        .toList();
+        return !isNamedBefore && !values.isEmpty() && !values.contains(reset);
     }
 
     /// @param place null for a value that is not known here
