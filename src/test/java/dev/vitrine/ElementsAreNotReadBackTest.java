@@ -48,6 +48,7 @@ final class ElementsAreNotReadBackTest {
                     Map.entry("GroupColumns id", "counts the cards of a member"),
                     Map.entry("LayoutFaults id", "shows it"),
                     Map.entry("StageMeasure id", "finds the same element in the picture before"),
+                    Map.entry("ClientMoves id", "finds the same element in the picture before"),
                     Map.entry("PageFrames text", "shows it"),
                     Map.entry("PageFrames tip", "shows it"));
 

@@ -47,6 +47,7 @@ final class TextsTest {
                     "ReferenceCheck",
                     "LayoutFaults",
                     "StageMeasure",
+                    "ClientMoves",
                     "SystemDescription",
                     "JavaFxErrors",
                     "Appearance");

@@ -92,8 +92,8 @@ final class SideColumn {
         for (int i = 0; i < cards.size(); i++) {
             ProgramCard card = cards.get(i);
             DoubleSummaryStatistics span = span(card);
-            double spare = card.height() - (span.getMax() - span.getMin());
-            double top = Math.max(free, span.getMin() - Math.max(INSET + GAP, spare / 2));
+            // It does not depend on the height, so the name stays when a card grows.
+            double top = Math.max(free, span.getMin() - INSET - GAP);
             double next =
                     i + 1 < cards.size()
                             ? span(cards.get(i + 1)).getMin() - INSET - GAP

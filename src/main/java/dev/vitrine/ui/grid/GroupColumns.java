@@ -20,6 +20,7 @@ import dev.vitrine.ui.theme.Tint;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -257,13 +258,13 @@ final class GroupColumns {
 
     /// Side by side, or with long names one below the other. The last place counts those that have
     /// no room.
-    private void spare(Readers group, List<Member> members, Box foot, Tint on) {
-        if (members.isEmpty()) {
+    private void spare(Readers group, List<Member> byRank, Box foot, Tint on) {
+        if (byRank.isEmpty()) {
             return;
         }
         boolean hasTwoLines = foot.height() >= 2 * LINE;
         double widest =
-                members.stream()
+                byRank.stream()
                         .mapToDouble(each -> drawing.width(each.name(), TextStyle.STRONG))
                         .max()
                         .orElse(0);
@@ -274,7 +275,12 @@ final class GroupColumns {
                                 (int)
                                         (foot.width()
                                                 / Math.max(SPARE_WIDTH_MIN, widest + 2 * PADDING)))
-                        : members.stream().filter(Member::isNamed).count() > 1 ? 2 : 1;
+                        : byRank.stream().filter(Member::isNamed).count() > 1 ? 2 : 1;
+        // Those that get a card stand in the order of their names, so that they do not change
+        // places.
+        List<Member> members = new ArrayList<>(byRank);
+        members.subList(0, Math.min(members.size(), hasTwoLines ? Math.max(2, places) : places))
+                .sort(Comparator.comparing(Member::name));
         if (hasTwoLines && places == 1 && members.size() > 1) {
             double half = Math.floor(foot.height() / 2) - 1;
             spare(

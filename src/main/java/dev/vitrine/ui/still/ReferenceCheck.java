@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// Checks that the stage shows what a text refers to, at each moment at which the student reads
 /// that text, and the places that answer a question. It also measures each picture.
@@ -38,6 +39,8 @@ public final class ReferenceCheck extends StillLesson {
 
     /// The picture before, in the same chapter; null for none.
     private @Nullable StageMeasure before;
+
+    private @Nullable ClientMoves clientsBefore;
 
     /// Of the picture before. The stage may make room for the output of a command.
     private boolean hadOutput;
@@ -120,6 +123,7 @@ public final class ReferenceCheck extends StillLesson {
         HeadlessDrawing.of(() -> problems(name, window)).forEach(findings::unseen);
         Drawing stage = HeadlessDrawing.of(() -> window.stage().drawing());
         StageMeasure now = new StageMeasure(stage);
+        ClientMoves clients = new ClientMoves(stage, shown());
         String moment = "In step %s %s, ".formatted(name, where);
         now.faults().forEach(fault -> findings.crowded(moment + fault + "."));
         boolean hasOutput = !window.model().references().outputsProperty().get().isEmpty();
@@ -130,6 +134,9 @@ public final class ReferenceCheck extends StillLesson {
         // The controls can add any number of records.
         if (before != null && !makesRoom && !name.equals(TRIED) && !name.equals(CODE)) {
             now.jumpSince(before).ifPresent(jump -> findings.jumped(moment + jump + "."));
+            Optional.ofNullable(clientsBefore)
+                    .flatMap(clients::since)
+                    .ifPresent(move -> findings.jumped(moment + move + "."));
         }
         if (!isProjector) {
             if (!name.equals(CODE)) {
@@ -138,6 +145,8 @@ public final class ReferenceCheck extends StillLesson {
             findings.drawn(stage);
         }
         before = now;
+        // A hidden stage keeps an earlier picture.
+        clientsBefore = window.model().diagnosis().isHidden() ? null : clients;
     }
 
     @Override

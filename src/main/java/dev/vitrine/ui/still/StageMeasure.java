@@ -29,7 +29,7 @@ public final class StageMeasure {
     private static final double GRAZE = 2.5;
 
     /// A smaller change of place is not seen.
-    private static final double STEP_MIN = 3;
+    static final double STEP_MIN = 3;
 
     private static final int WIRE_POINTS = 60;
 

@@ -105,6 +105,11 @@ public abstract class StillLesson extends ForwardingAudience implements AutoClos
     /// The window shows one of the moments. On the player's thread.
     abstract void lookAt(String name, StillWindow shownIn);
 
+    /// The state on the stage.
+    final Snapshot shown() {
+        return shown;
+    }
+
     final StillWindow window() {
         return window;
     }

@@ -15,6 +15,7 @@ import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.stage.StageLayout;
+import dev.vitrine.ui.stage.content.CardNeeds;
 import dev.vitrine.ui.stage.content.ExpectedClients;
 import dev.vitrine.ui.stage.content.ExpectedLogs;
 import dev.vitrine.ui.stage.content.Outlook;
@@ -110,6 +111,7 @@ abstract class GridLesson {
                         List.of(),
                         List.of(),
                         ExpectedClients.NONE,
+                        CardNeeds.NONE,
                         false,
                         false,
                         false,

@@ -2,6 +2,8 @@ package dev.vitrine.ui.gallery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.event.Event;
+import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.file.LessonLibrary;
@@ -18,6 +20,7 @@ import dev.vitrine.ui.theme.Theme;
 import org.junit.jupiter.api.Test;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -30,13 +33,13 @@ final class KeptPlacesTest {
     private final ClusterScript script = new ClusterScript();
 
     /// The boxes of brokers, logs and clients in a step of a shipped lesson.
-    private Map<String, Box> places(String id, int chapter, int step) {
+    private Map<String, Box> places(String id, int chapter, int step, Action... turn) {
         Lesson lesson =
                 new LessonLibrary(SCENARIOS, LessonLibrary.ENGLISH)
                         .open(SCENARIOS.resolve(id + ".json"));
         StageLayout stage = new StageLayout();
         stage.setOptions(
-                new StageOptions(true, EnumSet.allOf(Term.class), List.of(), List.of(), null));
+                new StageOptions(true, EnumSet.allOf(Term.class), List.of(turn), List.of(), null));
         stage.setNeeds(StepNeeds.of(lesson, chapter, step));
         DrawingInput input =
                 new DrawingInput(
@@ -100,5 +103,45 @@ final class KeptPlacesTest {
         assertThat(places("acks-zero", 0, 1))
                 .containsAllEntriesOf(before)
                 .containsKey("client-till");
+    }
+
+    private static Map<String, List<Double>> corners(Map<String, Box> places) {
+        return places.entrySet().stream()
+                .collect(
+                        Collectors.toMap(
+                                Map.Entry::getKey,
+                                each -> List.of(each.getValue().x(), each.getValue().y())));
+    }
+
+    @Test
+    void aButtonOnACardPushesNoOtherMember() {
+        script.nodes(1);
+        script.topic("salted", List.of(List.of(1), List.of(1), List.of(1)));
+        List<Event.GroupMember> members = new ArrayList<>();
+        for (int i = 0; i < 3; i++) {
+            script.consumer("chef" + (i + 1), "salted", "bistro");
+            members.add(ClusterScript.member("chef" + (i + 1), "salted", i));
+        }
+        script.group(1, "bistro", "classic", "Stable", 1, "range", members);
+        Map<String, Box> before = places("hot-key", 1, 1);
+
+        assertThat(before).containsKeys("client-chef1", "client-chef2", "client-chef3");
+        assertThat(corners(places("hot-key", 1, 2, new Action.ResumeClient("chef1"))))
+                .isEqualTo(corners(before));
+    }
+
+    @Test
+    void aProducerStaysWhenTheNextOneComes() {
+        script.nodes(3);
+        script.topic("orders", List.of(List.of(2), List.of(3)));
+        script.producer("shop", "orders", Map.of());
+        Map<String, Box> before = places("connecting", 1, 0);
+
+        script.producer("kiosk", "orders", Map.of());
+
+        assertThat(before).containsKey("client-shop");
+        assertThat(corners(places("connecting", 1, 1)))
+                .containsAllEntriesOf(corners(before))
+                .containsKey("client-kiosk");
     }
 }

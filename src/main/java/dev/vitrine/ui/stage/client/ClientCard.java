@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /// The card of a client: what it says, and how it is drawn. [ClientSummary] makes it.
@@ -44,6 +45,7 @@ public record ClientCard(
         StageClient client,
         StageOptions options,
         ClientDetail detail,
+        double width,
         @Nullable ClientState state,
         List<CardBadge> badges,
         List<String> asides,
@@ -88,6 +90,11 @@ public record ClientCard(
     @Override
     public double height() {
         return heightMin(detail) + CardPart.heightOf(parts) + CardPart.heightOf(extras);
+    }
+
+    @Override
+    public ColumnItem withCards(BiFunction<Integer, ClientCard, ClientCard> change) {
+        return change.apply(0, this);
     }
 
     private String name() {

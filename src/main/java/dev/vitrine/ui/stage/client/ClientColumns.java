@@ -22,7 +22,6 @@ import dev.vitrine.ui.stage.content.StageClient;
 import dev.vitrine.ui.stage.content.StageContent;
 import dev.vitrine.ui.stage.content.StageOptions;
 import dev.vitrine.ui.stage.content.TurnControl;
-import dev.vitrine.ui.stage.geometry.StageGeometry;
 import dev.vitrine.ui.stage.part.CardPart;
 import dev.vitrine.ui.stage.part.ClientDetail;
 import dev.vitrine.ui.stage.part.ClientPlaces;
@@ -45,19 +44,16 @@ import java.util.stream.Stream;
 /// in the frames of their groups. A column that is too low first shows less [ClientDetail], and
 /// then leaves clients out.
 public final class ClientColumns {
-    private static final double GAP_MIN = 14;
-    private static final double GAP_FOR_NOTES = 24;
-
-    /// The height of a card with a few lines, and the most that its place has.
-    private static final double USUAL_CARD = 94;
-
-    private static final double PLACE_MAX = 200;
+    private static final double GAP_MIN = ColumnPlaces.GAP_MIN;
 
     /// On a narrow stage cards stand side by side while each has this width, and a single one has
     /// at most the other.
     private static final double BAND_CARD_MIN = 140;
 
     private static final double BAND_CARD_MAX = 300;
+
+    /// The line below the columns is empty in a lesson.
+    private static final double OVERHANG = 20;
 
     /// What the columns keep free above the note on requests, which comes with the internals.
     private static final double NOTE_AIR = 8;
@@ -140,7 +136,7 @@ public final class ClientColumns {
                                                 : ClientDetail.FULL,
                                         0,
                                         width)
-                                : consumers(clients, ClientDetail.SHORT, 0, width);
+                                : consumers(clients, ClientDetail.SHORT, width);
         int perLine =
                 Math.clamp(
                         stacks(items.apply(band.width())).size(),
@@ -275,8 +271,7 @@ public final class ClientColumns {
         return items;
     }
 
-    /// The room that is left at full detail is for the records that they received. Empty groups are
-    /// left out before running ones lose details.
+    /// Empty groups are left out before running ones lose details.
     private List<ColumnItem> consumers(Box column) {
         List<StageClient> clients = StageClient.right(content);
         List<ClientDetail> details = ClientDetail.allowedBy(options);
@@ -287,14 +282,9 @@ public final class ClientColumns {
             if (needingRoom * ClientCard.heightMin(detail) > column.height()) {
                 continue;
             }
-            List<ColumnItem> items = consumers(clients, detail, 0, column.width());
-            double spare = column.height() - needed(items);
-            if (spare >= 0) {
-                double each = spare / Math.max(1, clients.size()) - ConsumerSummary.LIST_AIR;
-                int records = (int) (each / CardPart.Line.HEIGHT);
-                return detail == ClientDetail.FULL && records > 0
-                        ? consumers(clients, detail, records, column.width())
-                        : items;
+            List<ColumnItem> items = consumers(clients, detail, column.width());
+            if (needed(items) <= column.height()) {
+                return items;
             }
             if (omitsEnded
                     && needed(items.stream().filter(item -> !isEmptyGroup(item)).toList())
@@ -302,7 +292,7 @@ public final class ClientColumns {
                 return items;
             }
         }
-        return consumers(clients, details.getLast(), 0, column.width());
+        return consumers(clients, details.getLast(), column.width());
     }
 
     private static boolean isEmptyGroup(ColumnItem item) {
@@ -315,7 +305,7 @@ public final class ClientColumns {
     }
 
     private List<ColumnItem> consumers(
-            List<StageClient> clients, ClientDetail detail, int records, double width) {
+            List<StageClient> clients, ClientDetail detail, double width) {
         List<ColumnItem> items = new ArrayList<>();
         Map<String, List<StageClient>> groups = new LinkedHashMap<>();
         if (options.showsInternals()) {
@@ -326,12 +316,12 @@ public final class ClientColumns {
             if (isInFrame(client, detail)) {
                 groups.computeIfAbsent(client.groupName(), _ -> new ArrayList<>()).add(client);
             } else {
-                items.add(summary.card(client, detail.alone(), records, width));
+                items.add(summary.card(client, detail.alone(), 0, width));
                 DatabaseBox.of(drawing, content, client, width).ifPresent(items::add);
             }
         }
         groups.forEach((name, own) -> {
-            items.add(frame(name, own, detail, records, width));
+            items.add(frame(name, own, detail, width));
             own.forEach(client ->
                     DatabaseBox.of(drawing, content, client, width).ifPresent(items::add));
         });
@@ -350,11 +340,7 @@ public final class ClientColumns {
     }
 
     private GroupFrame frame(
-            String name,
-            List<StageClient> clients,
-            ClientDetail detail,
-            int records,
-            double width) {
+            String name, List<StageClient> clients, ClientDetail detail, double width) {
         GroupView group = content.snapshot().group(name);
         Ink ink =
                 group == null
@@ -368,12 +354,13 @@ public final class ClientColumns {
                         : 1;
         if (!detail.countsMembers()) {
             double cardWidth = GroupFrame.cardWidth(width, perLine);
-            clients.forEach(client -> cards.add(summary.card(client, detail, records, cardWidth)));
+            clients.forEach(client -> cards.add(summary.card(client, detail, 0, cardWidth)));
         }
         List<CardPart> lines = head.lines(drawing, detail, GroupFrame.inner(width));
         return new GroupFrame(
                 head,
                 lines,
+                head.foot(drawing, GroupFrame.inner(width)),
                 clients,
                 cards.stream().filter(card -> !card.isOut()).toList(),
                 cards.stream().filter(ClientCard::isOut).toList(),
@@ -395,12 +382,35 @@ public final class ClientColumns {
 
     private void draw(Box column, List<ColumnItem> items, boolean produces) {
         List<ColumnItem> shown = fitting(items, column.height());
-        double[] tops =
-                tops(column, shown, content.outlook().clientsAtOnce(produces, content::willShow));
-        for (int i = 0; i < tops.length; i++) {
-            ColumnItem item = shown.get(i);
-            Box box = new Box(column.x(), tops[i], column.width(), item.height());
-            item.draw(drawing, box, highlight, places);
+        ColumnPlaces kept =
+                new ColumnPlaces(
+                        column,
+                        options.showsInternals() || content.isGrid() || shown.size() < items.size()
+                                ? 0
+                                : OVERHANG,
+                        KeptRooms.of(content, shown, produces, column.height()));
+        List<ColumnItem> fitted = new ArrayList<>();
+        for (ColumnItem item : shown) {
+            int index = fitted.size();
+            fitted.add(
+                    item.withCards((part, card) ->
+                            fitted(
+                                    card,
+                                    card.height()
+                                            - kept.excess(
+                                                    shown, new ColumnPlaces.Key(index, part)))));
+        }
+        List<List<ColumnPlaces.Place>> all = kept.of(fitted);
+        for (int i = 0; i < all.size(); i++) {
+            List<ColumnPlaces.Place> own = all.get(i);
+            fitted.get(i)
+                    .withCards((part, card) -> withRecords(card, own.get(part).spare()))
+                    .draw(
+                            drawing,
+                            column,
+                            own.stream().map(ColumnPlaces.Place::top).toList(),
+                            highlight,
+                            places);
         }
         if (shown.size() < items.size()) {
             List<StageButton.Hidden> hidden =
@@ -417,6 +427,37 @@ public final class ClientColumns {
                     column.x(),
                     column.bottom() + 8);
         }
+    }
+
+    /// A consumer that outgrows its room loses details if it fits then. One that the step is about
+    /// keeps its partitions, except beside a button.
+    private ClientCard fitted(ClientCard card, double room) {
+        if (card.client().kind() != StageClient.Kind.CONSUMER || card.height() <= room) {
+            return card;
+        }
+        boolean keepsPartitions =
+                (!content.isFocused()
+                                || content.names(new Subject.OfClient(card.client().name()))
+                                || content.names(new Subject.OfGroup(card.client().groupName())))
+                        && card.extras().stream().noneMatch(CardPart.Button.class::isInstance);
+        return (keepsPartitions
+                        ? Stream.of(ClientDetail.SHORT)
+                        : Stream.of(ClientDetail.SHORT, ClientDetail.NAME))
+                .filter(detail -> detail.compareTo(card.detail()) > 0)
+                .map(detail -> summary.card(card.client(), detail, 0, card.width()))
+                .filter(lower -> lower.height() <= room)
+                .findFirst()
+                .orElse(card);
+    }
+
+    /// The room that a consumer has left at full detail is for the records that it received.
+    private ClientCard withRecords(ClientCard card, double spare) {
+        int records = (int) ((spare - ConsumerSummary.LIST_AIR) / CardPart.Line.HEIGHT);
+        return card.client().kind() == StageClient.Kind.CONSUMER
+                        && card.detail() == ClientDetail.FULL
+                        && records > 0
+                ? summary.card(card.client(), ClientDetail.FULL, records, card.width())
+                : card;
     }
 
     /// Counts the clients and groups that have no room. In free play it is a button for their list.
@@ -515,34 +556,5 @@ public final class ClientColumns {
                         .anyMatch(thing ->
                                 thing instanceof Subject.OfPartition partition
                                         && partition.topic().equals(topic));
-    }
-
-    /// The column has a place for each client of the fullest step, so that none moves when another
-    /// comes. An item that is higher than its places pushes the ones below down, and up again where
-    /// the column ends.
-    private static double[] tops(Box column, List<ColumnItem> items, int expected) {
-        int count = Math.max(expected, items.stream().mapToInt(ColumnItem::places).sum());
-        double pitch = Math.min(PLACE_MAX, column.height() / count);
-        double next = column.centreY() - count * pitch / 2 + Math.max(0, pitch - USUAL_CARD) / 2;
-        // Notes stand in the gaps, so a card that has grown leaves what there is room for.
-        double least =
-                StageGeometry.clamp(
-                        (column.height() - items.stream().mapToDouble(ColumnItem::height).sum())
-                                / items.size(),
-                        GAP_MIN,
-                        GAP_FOR_NOTES);
-        double[] tops = new double[items.size()];
-        double free = column.y();
-        for (int i = 0; i < tops.length; i++) {
-            tops[i] = Math.round(Math.max(next - items.get(i).above(), free));
-            next += items.get(i).places() * pitch;
-            free = tops[i] + items.get(i).height() + least;
-        }
-        double end = column.bottom();
-        for (int i = tops.length - 1; i >= 0; i--) {
-            tops[i] = Math.floor(Math.min(tops[i], end - items.get(i).height()));
-            end = tops[i] - least;
-        }
-        return tops;
     }
 }

@@ -184,6 +184,7 @@ public record ClientSummary(
                 client,
                 options,
                 detail,
+                cardWidth,
                 state,
                 badges(client, state, detail),
                 asides,

@@ -16,6 +16,9 @@ import dev.vitrine.ui.theme.Tint;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.List;
+import java.util.function.BiFunction;
+
 /// What has a place of its own in a column of clients.
 public sealed interface ColumnItem
         permits ClientCard,
@@ -27,18 +30,36 @@ public sealed interface ColumnItem
                 ColumnItem.Empty {
     double height();
 
-    /// How many places of its column it takes.
-    default int places() {
-        return 1;
+    /// For each part that has a place of its own, the least distance to the next one or to the end.
+    default List<Double> heights() {
+        return List.of(height());
     }
 
-    /// How far it begins above its first place.
-    default double above() {
-        return 0;
+    /// The same with other cards.
+    ///
+    /// @param change gets the index of a part, and its card
+    default ColumnItem withCards(BiFunction<Integer, ClientCard, ClientCard> change) {
+        return this;
     }
 
     /// @param places learns where its cards are
     void draw(DrawingBuilder drawing, Box box, Highlight highlight, ClientPlaces places);
+
+    /// Draws it in a column.
+    ///
+    /// @param tops of its parts
+    default void draw(
+            DrawingBuilder drawing,
+            Box column,
+            List<Double> tops,
+            Highlight highlight,
+            ClientPlaces places) {
+        draw(
+                drawing,
+                new Box(column.x(), tops.getFirst(), column.width(), height()),
+                highlight,
+                places);
+    }
 
     /// Says that a column is empty.
     ///

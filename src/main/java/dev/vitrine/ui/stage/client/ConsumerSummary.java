@@ -46,7 +46,7 @@ public record ConsumerSummary(
     static final double LIST_AIR = 4;
 
     /// The longest list of received records.
-    private static final int RECEIVED_MAX = 5;
+    static final int RECEIVED_MAX = 5;
 
     /// A part of the records needs a heading and two of them. Less would read as all of them.
     private static final int PART_LINES_MIN = 3;

@@ -39,6 +39,10 @@ record DatabaseBox(StageClient client, List<CardPart> parts) implements ColumnIt
     /// The rows of all its tables together.
     private static final int ROWS_MAX = 6;
 
+    /// With one table of four rows.
+    static final double USUAL_HEIGHT =
+            2 * PADDING + 2 * CardPart.Line.HEIGHT + AIR + 4 * Row.HEIGHT;
+
     static List<Event.TableChanged> tables(StageContent content, StageClient client) {
         return content.snapshot().diagnostics().tables().stream()
                 .filter(each -> each.client().equals(client.name()))
@@ -104,7 +108,6 @@ record DatabaseBox(StageClient client, List<CardPart> parts) implements ColumnIt
         return CardPart.heightOf(parts) + 2 * PADDING;
     }
 
-    /// It has room for all its rows from the beginning, so that nothing moves for a new one.
     @Override
     public void draw(DrawingBuilder drawing, Box box, Highlight highlight, ClientPlaces places) {
         Tint edge = Tint.of(Ink.MUTED);

@@ -15,19 +15,23 @@ import dev.vitrine.ui.stage.part.ClientPlaces;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 
+import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 
 /// The frame around the consumers of a group.
 ///
 /// @param lines below the group's name
+/// @param foot the lines below the cards
 /// @param cards of its clients; none where its members are only counted
 /// @param perLine how many cards stand side by side
 /// @param former the cards of those that are no members any more; they are below the frame
 record GroupFrame(
         GroupHead head,
         List<CardPart> lines,
+        List<CardPart> foot,
         List<StageClient> clients,
         List<ClientCard> cards,
         List<ClientCard> former,
@@ -41,12 +45,16 @@ record GroupFrame(
     private static final double TEXT_RIGHT = 4;
 
     /// The height of the head without its lines.
-    private static final double HEAD = 28;
+    static final double HEAD = 28;
 
     private static final double NAME_Y = 15;
-    private static final double CARD_GAP = 7;
+    static final double CARD_GAP = 7;
+
+    /// How far the foot reaches into the padding above it.
+    private static final double FOOT_RISE = 4;
+
     private static final double BARE_GAP = 2;
-    private static final double FORMER_GAP = 10;
+    private static final double FORMER_GAP = PADDING;
 
     /// The width for the lines of a frame.
     static double inner(double width) {
@@ -58,19 +66,9 @@ record GroupFrame(
         return frameHeight() + height(former, FORMER_GAP);
     }
 
-    @Override
-    public int places() {
-        return Math.max(1, Math.ceilDiv(cards.size(), perLine) + former.size());
-    }
-
-    @Override
-    public double above() {
-        return HEAD;
-    }
-
     private double frameHeight() {
         double all = height(cards, gap()) - gap();
-        return headHeight() + (cards.isEmpty() ? 0 : all + PADDING);
+        return headHeight() + (cards.isEmpty() ? 0 : all + PADDING) + CardPart.heightOf(foot);
     }
 
     /// With a gap after each line.
@@ -86,11 +84,46 @@ record GroupFrame(
         return Math.floor((width - 2 * PADDING + CARD_GAP) / perLine - CARD_GAP);
     }
 
-    private double headHeight() {
+    double headHeight() {
         return HEAD + CardPart.heightOf(lines);
     }
 
-    private double gap() {
+    /// From the top down.
+    List<ClientCard> allCards() {
+        return Stream.concat(cards.stream(), former.stream()).toList();
+    }
+
+    /// The head and the cards. The foot counts to what is above it.
+    @Override
+    public List<Double> heights() {
+        List<Double> parts = new ArrayList<>(List.of(headHeight()));
+        cards.forEach(card -> parts.add(card.height() + gap()));
+        parts.add(
+                parts.removeLast()
+                        + (cards.isEmpty() ? 0 : PADDING - gap())
+                        + CardPart.heightOf(foot));
+        for (ClientCard card : former) {
+            parts.add(parts.removeLast() + FORMER_GAP);
+            parts.add(card.height());
+        }
+        return parts;
+    }
+
+    @Override
+    public GroupFrame withCards(BiFunction<Integer, ClientCard, ClientCard> change) {
+        List<ClientCard> all = new ArrayList<>();
+        allCards().forEach(card -> all.add(change.apply(all.size() + 1, card)));
+        return new GroupFrame(
+                head,
+                lines,
+                foot,
+                clients,
+                all.subList(0, cards.size()),
+                all.subList(cards.size(), all.size()),
+                perLine);
+    }
+
+    double gap() {
         if (cards.isEmpty() || cards.getFirst().isRow()) {
             return 0;
         }
@@ -99,7 +132,51 @@ record GroupFrame(
 
     @Override
     public void draw(DrawingBuilder drawing, Box whole, Highlight highlight, ClientPlaces places) {
-        Box box = new Box(whole.x(), whole.y(), whole.width(), frameHeight());
+        List<Double> tops = new ArrayList<>(List.of(whole.y()));
+        addTops(tops, cards, whole.y() + headHeight(), gap());
+        addTops(tops, former, whole.y() + frameHeight() + FORMER_GAP, FORMER_GAP);
+        draw(drawing, whole, tops, highlight, places);
+    }
+
+    private void addTops(List<Double> tops, List<ClientCard> some, double top, double gap) {
+        for (int i = 0; i < some.size(); i++) {
+            tops.add(top + height(some.subList(0, i - i % perLine), gap));
+        }
+    }
+
+    @Override
+    public void draw(
+            DrawingBuilder drawing,
+            Box column,
+            List<Double> tops,
+            Highlight highlight,
+            ClientPlaces places) {
+        double width = cardWidth(column.width(), perLine);
+        List<ClientCard> all = allCards();
+        List<Box> boxes = new ArrayList<>();
+        for (int i = 0; i < all.size(); i++) {
+            int place = (i < cards.size() ? i : i - cards.size()) % perLine;
+            // A member fills its room, so that the frame has no holes.
+            double room =
+                    i + 1 < cards.size() && perLine == 1
+                            ? tops.get(i + 2) - tops.get(i + 1) - gap()
+                            : 0;
+            boxes.add(
+                    new Box(
+                            column.x() + PADDING + place * (width + CARD_GAP),
+                            tops.get(i + 1),
+                            width,
+                            Math.max(room, all.get(i).height())));
+        }
+        double top = tops.getFirst();
+        double bottom =
+                boxes.stream()
+                        .limit(cards.size())
+                        .mapToDouble(card -> card.bottom() + PADDING)
+                        .max()
+                        .orElse(top + headHeight());
+        Box box = new Box(column.x(), top, column.width(), bottom - top + CardPart.heightOf(foot));
+        Box whole = Box.union(Stream.concat(Stream.of(box), boxes.stream()).toList());
         String name = head.name();
 
         Subject subject = new Subject.OfGroup(name);
@@ -111,6 +188,8 @@ record GroupFrame(
         drawing.add(plate(box, selected));
         drawing.add(head.element(whole));
         Box lastLine = drawHead(drawing, box);
+        CardPart.drawAll(
+                drawing, foot, lastLine.x(), bottom - FOOT_RISE, inner(box.width()), ground());
         if (isCounted) {
             String count = lines.getLast().text();
             drawing.add(
@@ -123,28 +202,8 @@ record GroupFrame(
                             lastLine,
                             subject));
         }
-        BiConsumer<ClientCard, Box> draw =
-                (card, place) -> card.draw(drawing, place, highlight, places);
-        place(cards, box, box.y() + headHeight(), gap(), draw);
-        place(former, box, box.bottom() + FORMER_GAP, FORMER_GAP, draw);
-    }
-
-    private void place(
-            List<ClientCard> some,
-            Box frame,
-            double top,
-            double gap,
-            BiConsumer<ClientCard, Box> draw) {
-        double width = cardWidth(frame.width(), perLine);
-        for (int i = 0; i < some.size(); i++) {
-            double y = top + height(some.subList(0, i - i % perLine), gap);
-            draw.accept(
-                    some.get(i),
-                    new Box(
-                            frame.x() + PADDING + (i % perLine) * (width + CARD_GAP),
-                            y,
-                            width,
-                            some.get(i).height()));
+        for (int i = 0; i < all.size(); i++) {
+            all.get(i).draw(drawing, boxes.get(i), highlight, places);
         }
     }
 

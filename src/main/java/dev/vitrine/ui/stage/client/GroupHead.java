@@ -33,7 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/// Says what is explained about a group, for the head of its frame.
+/// Says what is explained about a group, for the head and the foot of its frame.
 ///
 /// @param group null while no coordinator knows it
 /// @param ink its colour
@@ -91,12 +91,6 @@ public record GroupHead(String name, @Nullable GroupView group, Ink ink, StageCo
                                 ? CardPart.Line.of(explained(), TextStyle.TITLE, ink)
                                 : CardPart.Line.of(explained(), TextStyle.BODY, Ink.MUTED));
             }
-            if (group != null && isWanted(Sign.PROTOCOL)) {
-
-                lines.add(pill(Sign.PROTOCOL, say(group.protocol().message())));
-            }
-            lines.addAll(nobodyReads(drawing, width));
-            lines.addAll(new RightsWords(drawing, content).ofGroup(name, width));
             return lines;
         }
         List<CardPart> lines = new ArrayList<>();
@@ -109,6 +103,30 @@ public record GroupHead(String name, @Nullable GroupView group, Ink ink, StageCo
             lines.add(CardPart.Line.of(count, TextStyle.BODY, Ink.TEXT));
         }
         return lines;
+    }
+
+    /// The lines that come and go. They stand below the cards, so that these stay where they are.
+    List<CardPart> foot(DrawingBuilder drawing, double width) {
+        List<CardPart> lines = new ArrayList<>();
+        if (group == null || !options().showsInternals()) {
+            if (group != null && isWanted(Sign.PROTOCOL)) {
+
+                lines.add(pill(Sign.PROTOCOL, say(group.protocol().message())));
+            }
+            lines.addAll(nobodyReads(drawing, width));
+            lines.addAll(new RightsWords(drawing, content).ofGroup(name, width));
+        }
+        return lines;
+    }
+
+    /// The height of the line that a lesson keeps below the name; 0 if it has none.
+    static double lineHeight(StageContent content) {
+        if (content.willExplain(Term.GENERATION) && content.chapterWants(Sign.GENERATION)) {
+            return CardPart.Pill.HEIGHT;
+        }
+        return content.willExplain(Term.LAG) && content.chapterWants(Sign.LAG)
+                ? CardPart.Line.HEIGHT
+                : 0;
     }
 
     private boolean hasGeneration() {

@@ -6,6 +6,7 @@ import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.projection.snapshot.Subject;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -51,11 +52,11 @@ public record ExpectedClients(List<Set<String>> steps) {
                 .anyMatch(each -> each.subjects().contains(new Subject.OfClient(client)));
     }
 
-    /// How many of some clients the fullest step has.
-    int most(List<String> clients) {
+    /// Those of some clients that the fullest step has.
+    List<String> fullest(List<String> clients) {
         return steps.stream()
-                .mapToInt(step -> (int) clients.stream().filter(step::contains).count())
-                .max()
-                .orElse(0);
+                .map(step -> clients.stream().filter(step::contains).toList())
+                .max(Comparator.comparingInt(List::size))
+                .orElse(List.of());
     }
 }

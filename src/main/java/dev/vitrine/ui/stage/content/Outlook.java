@@ -40,6 +40,7 @@ public record Outlook(
         List<ProducerPlan> producers,
         List<ConsumerPlan> consumers,
         ExpectedClients clients,
+        CardNeeds cards,
         boolean needsBrokers,
         boolean movesReplicas,
         boolean hasRights,
@@ -57,6 +58,7 @@ public record Outlook(
                 List.of(),
                 List.of(),
                 ExpectedClients.NONE,
+                CardNeeds.NONE,
                 true,
                 false,
                 false,
@@ -116,6 +118,8 @@ public record Outlook(
                 List.copyOf(producers.values()),
                 List.copyOf(consumers.values()),
                 ExpectedClients.of(actions.subList(0, before), chapter),
+                CardNeeds.of(
+                        actions.subList(0, before), chapter.steps(), lesson.referencesOfResults()),
                 BrokerNeeds.exist(chapter.steps(), references, actions),
                 actions.subList(before, ofSteps).stream()
                         .anyMatch(Action.Reassign.class::isInstance),
@@ -145,9 +149,9 @@ public record Outlook(
         return Math.max(0, more);
     }
 
-    /// How many producers or consumers of some topics the fullest step has. A consumer counts only
+    /// The producers or consumers of some topics that the fullest step has. A consumer counts only
     /// if a text refers to it.
-    public int clientsAtOnce(boolean produce, Predicate<String> topics) {
+    public List<String> clientsAtOnce(boolean produce, Predicate<String> topics) {
         Stream<String> names =
                 produce
                         ? producers.stream()
@@ -157,7 +161,7 @@ public record Outlook(
                                 .filter(plan ->
                                         names(plan) && plan.topics().stream().anyMatch(topics))
                                 .map(ConsumerPlan::name);
-        return clients.most(names.toList());
+        return clients.fullest(names.toList());
     }
 
     private static boolean names(List<Reference> references, Subject thing) {

@@ -134,10 +134,11 @@ public interface CardPart {
     /// A pill on a line of its own.
     record Pill(CardBadge pill) implements CardPart {
         private static final double AIR = 4;
+        public static final double HEIGHT = DrawingBuilder.PILL_HEIGHT + AIR;
 
         @Override
         public double height() {
-            return DrawingBuilder.PILL_HEIGHT + AIR;
+            return HEIGHT;
         }
 
         @Override
