@@ -11,6 +11,8 @@ import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.DrawnElement.Role;
 import dev.vitrine.ui.draw.SignMeaning;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -91,22 +93,24 @@ record ClientMoves(Drawing drawing, Snapshot snapshot) {
         };
     }
 
-    private boolean runs(DrawnElement card) {
+    private @Nullable ClientView clientOf(DrawnElement card) {
         return card.subject() instanceof Subject.OfClient(String name)
-                && snapshot.client(name) instanceof ClientView client
-                && client.isHere();
+                ? snapshot.client(name)
+                : null;
+    }
+
+    private boolean runs(DrawnElement card) {
+        ClientView client = clientOf(card);
+        return client != null && client.isHere();
     }
 
     /// The members of its group, each with its partitions.
     private List<Object> owners(DrawnElement card) {
+        ClientView client = clientOf(card);
         GroupView group =
-                switch (card.subject()) {
-                    case Subject.OfClient(String name)
-                            when snapshot.client(name) instanceof ClientView client ->
-                            snapshot.group(client.group());
-                    case Subject.OfGroup(String name) -> snapshot.group(name);
-                    case null, default -> null;
-                };
+                card.subject() instanceof Subject.OfGroup(String name)
+                        ? snapshot.group(name)
+                        : client == null ? null : snapshot.group(client.group());
         return group == null
                 ? List.of()
                 : group.members().stream()

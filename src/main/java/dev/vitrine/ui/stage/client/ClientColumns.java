@@ -398,7 +398,8 @@ public final class ClientColumns {
                                     card,
                                     card.height()
                                             - kept.excess(
-                                                    shown, new ColumnPlaces.Key(index, part)))));
+                                                    shown,
+                                                    new ColumnPlaces.PartIndex(index, part)))));
         }
         List<List<ColumnPlaces.Place>> all = kept.of(fitted);
         for (int i = 0; i < all.size(); i++) {

@@ -24,7 +24,7 @@ final class ColumnPlaces {
     private static final double PLACE_MAX = 200;
 
     /// A part of an item, by their indexes: see [ColumnItem#heights].
-    record Key(int item, int part) {}
+    record PartIndex(int item, int part) {}
 
     /// The room for a card or a head.
     ///
@@ -34,7 +34,7 @@ final class ColumnPlaces {
     /// @param added the most that a step adds
     /// @param wish what it would use of room that is left
     record Room(
-            @Nullable Key key,
+            @Nullable PartIndex key,
             double least,
             double details,
             double added,
@@ -48,7 +48,7 @@ final class ColumnPlaces {
 
     private final Box column;
     private final double overhang;
-    private final Map<Key, Double> tops = new HashMap<>();
+    private final Map<PartIndex, Double> tops = new HashMap<>();
 
     private final double gap;
 
@@ -84,7 +84,8 @@ final class ColumnPlaces {
         }
         push(at, pitches, column.bottom());
         for (int i = 0; i < at.length; i++) {
-            if (rooms.get(i).key instanceof Key key) {
+            PartIndex key = rooms.get(i).key;
+            if (key != null) {
                 tops.put(key, at[i]);
             }
         }
@@ -124,11 +125,14 @@ final class ColumnPlaces {
     }
 
     /// How many pixels a part has too many for its room.
-    double excess(List<ColumnItem> items, Key key) {
+    double excess(List<ColumnItem> items, PartIndex key) {
         List<Double> heights = items.get(key.item).heights();
         boolean endsItem = key.part + 1 == heights.size();
         Double next =
-                tops.get(endsItem ? new Key(key.item + 1, 0) : new Key(key.item, key.part + 1));
+                tops.get(
+                        endsItem
+                                ? new PartIndex(key.item + 1, 0)
+                                : new PartIndex(key.item, key.part + 1));
         double end = next == null ? column.bottom() + overhang : next - (endsItem ? GAP_MIN : 0);
         return tops.getOrDefault(key, 0.0) + heights.get(key.part) - end;
     }
@@ -138,12 +142,12 @@ final class ColumnPlaces {
 
     /// For each item the places of its parts, at their present heights.
     List<List<Place>> of(List<ColumnItem> items) {
-        List<Key> keys = new ArrayList<>();
+        List<PartIndex> keys = new ArrayList<>();
         List<Double> needed = new ArrayList<>();
         for (int i = 0; i < items.size(); i++) {
             List<Double> parts = items.get(i).heights();
             for (int part = 0; part < parts.size(); part++) {
-                keys.add(new Key(i, part));
+                keys.add(new PartIndex(i, part));
                 needed.add(parts.get(part));
             }
         }

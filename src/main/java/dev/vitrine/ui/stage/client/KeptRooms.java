@@ -1,7 +1,7 @@
 package dev.vitrine.ui.stage.client;
 
 import dev.vitrine.lesson.Term;
-import dev.vitrine.ui.stage.client.ColumnPlaces.Key;
+import dev.vitrine.ui.stage.client.ColumnPlaces.PartIndex;
 import dev.vitrine.ui.stage.client.ColumnPlaces.Room;
 import dev.vitrine.ui.stage.client.ColumnPlaces.Stack;
 import dev.vitrine.ui.stage.content.Membership;
@@ -85,7 +85,7 @@ final class KeptRooms {
     }
 
     private void add(ColumnItem item, int index) {
-        Key key = new Key(index, 0);
+        PartIndex key = new PartIndex(index, 0);
         switch (item) {
             case ClientCard card -> addCard(card.client().name(), key, card.height());
             case ClientOutline outline -> addCard(outline.client(), key, outline.height());
@@ -105,7 +105,7 @@ final class KeptRooms {
     private void addFrame(GroupFrame frame, int index) {
         Entry entry = entry(entries.size());
         entry.group = frame.head().name();
-        Key head = new Key(index, 0);
+        PartIndex head = new PartIndex(index, 0);
         if (outlook.consumers().isEmpty()) {
             entry.head = fixed(head, frame.headHeight());
             entry.gap = frame.gap();
@@ -117,12 +117,12 @@ final class KeptRooms {
             String name = all.get(i).client().name();
             entry.clients.add(name);
             (i < frame.cards().size() ? entry.cards : entry.former)
-                    .add(card(name, new Key(index, i + 1), all.get(i).height()));
+                    .add(card(name, new PartIndex(index, i + 1), all.get(i).height()));
         }
     }
 
     /// A consumer gets its room in the frame that its group has or will have.
-    private void addCard(String name, @Nullable Key key, double height) {
+    private void addCard(String name, @Nullable PartIndex key, double height) {
         String group =
                 consumer(name)
                         .filter(_ -> content.willExplain(Term.CONSUMER_GROUP))
@@ -209,11 +209,11 @@ final class KeptRooms {
                 frame.gap);
     }
 
-    private static Room fixed(@Nullable Key key, double height) {
+    private static Room fixed(@Nullable PartIndex key, double height) {
         return new Room(key, height, 0, 0, 0, 0);
     }
 
-    private Room head(@Nullable Key key) {
+    private Room head(@Nullable PartIndex key) {
         return fixed(key, GroupFrame.HEAD + GroupHead.lineHeight(content));
     }
 
@@ -222,7 +222,7 @@ final class KeptRooms {
     }
 
     /// @param height its present one, which counts if the lesson does not start it
-    private Room card(String name, @Nullable Key key, double height) {
+    private Room card(String name, @Nullable PartIndex key, double height) {
         for (ProducerPlan plan : outlook.producers()) {
             if (plan.name().equals(name)) {
                 double does =
