@@ -79,7 +79,7 @@ final class LessonsTest {
             player.setTriesControls(true);
             StepsOnStage steps = new StepsOnStage(player);
             STAGES.put(lesson.id(), steps);
-            PictureFaults pictures = new PictureFaults(lesson);
+            PictureFaults pictures = new PictureFaults();
             PICTURES.put(lesson.id(), pictures);
             Outcome outcome =
                     lesson.hasReferences()

@@ -49,6 +49,8 @@ import dev.vitrine.workload.ledger.RecordId;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -235,8 +237,9 @@ class ConsumerSignsTest {
                 .endsWith("the record at its offset was gone, so it began at the end");
     }
 
-    @Test
-    void closedConsumerDoesNotShowTheResetThatTheStepReplaces() {
+    @ParameterizedTest
+    @ValueSource(strings = {"earliest", "latest"})
+    void closedConsumerDoesNotShowItsLastStartWhenTheStepStartsItAgain(String next) {
         orders(1);
         annReads(Map.of("auto.offset.reset", "earliest"), 0);
         script.emit(new Event.ClientStopped(Event.OUTSIDE, script.nowMs(), "ann", Reason.NONE));
@@ -245,7 +248,7 @@ class ConsumerSignsTest {
         actions.add(
                 new Action.StartConsumer(
                         ConsumerPlan.of("ann", "kitchen", "orders")
-                                .with("auto.offset.reset", "latest")));
+                                .with("auto.offset.reset", next)));
 
         assertThat(texts(Sign.START)).isEmpty();
     }

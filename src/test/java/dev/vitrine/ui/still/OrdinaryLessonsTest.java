@@ -26,7 +26,7 @@ final class OrdinaryLessonsTest {
         LessonLibrary library = new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH);
         Lesson lesson =
                 library.open(Path.of("src/test/resources/ordinary-lessons", name + ".json"));
-        PictureFaults findings = new PictureFaults(lesson);
+        PictureFaults findings = new PictureFaults();
         EventHub hub = new EventHub();
         try (SnapshotFeed feed = new SnapshotFeed(hub);
                 Player player =

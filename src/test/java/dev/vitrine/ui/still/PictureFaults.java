@@ -1,6 +1,5 @@
 package dev.vitrine.ui.still;
 
-import dev.vitrine.lesson.Lesson;
 import dev.vitrine.ui.draw.Drawing;
 
 import java.util.ArrayList;
@@ -13,20 +12,10 @@ import java.util.TreeSet;
 
 /// Counts as a fault also what is only a warning in a user's lesson.
 public final class PictureFaults implements ReferenceCheck.Findings {
-    /// The chapters whose column of clients is too low for all cards at their full heights. There
-    /// the card that a step is about pushes its neighbours.
-    private static final Map<String, Integer> FULL_COLUMNS =
-            Map.of("retention", 2, "share-group", 1, "connecting", 2);
-
-    private final Lesson lesson;
     private final List<String> all = new ArrayList<>();
     private final Map<String, Integer> labels = new HashMap<>();
 
     private final Set<String> texts = new TreeSet<>();
-
-    public PictureFaults(Lesson lesson) {
-        this.lesson = lesson;
-    }
 
     /// Those of all pictures.
     Set<String> texts() {
@@ -59,12 +48,7 @@ public final class PictureFaults implements ReferenceCheck.Findings {
 
     @Override
     public void jumped(String sentence) {
-        Integer full = FULL_COLUMNS.get(lesson.id());
-        if (full == null
-                || !sentence.startsWith("In step " + full + ".")
-                || !sentence.endsWith("need more room than there is.")) {
-            all.add(sentence);
-        }
+        all.add(sentence);
     }
 
     @Override

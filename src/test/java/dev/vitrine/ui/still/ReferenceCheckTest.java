@@ -155,7 +155,7 @@ final class ReferenceCheckTest {
     private static Outcome play(Lesson lesson, LessonLibrary library, Audience student)
             throws InterruptedException {
         HeadlessDrawing.start();
-        PictureFaults findings = new PictureFaults(lesson);
+        PictureFaults findings = new PictureFaults();
         EventHub hub = new EventHub();
         try (SnapshotFeed feed = new SnapshotFeed(hub);
                 Player player =

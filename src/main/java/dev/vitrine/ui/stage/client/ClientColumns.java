@@ -431,21 +431,26 @@ public final class ClientColumns {
     }
 
     /// A consumer that outgrows its room loses details if it fits then. One that the step is about
-    /// keeps its partitions, except beside a button.
+    /// keeps its partitions, if it has some and has no button.
     private ClientCard fitted(ClientCard card, double room) {
         if (card.client().kind() != StageClient.Kind.CONSUMER || card.height() <= room) {
             return card;
         }
+        Function<ClientDetail, ClientCard> at =
+                detail -> summary.card(card.client(), detail, 0, card.width());
         boolean keepsPartitions =
                 (!content.isFocused()
                                 || content.names(new Subject.OfClient(card.client().name()))
                                 || content.names(new Subject.OfGroup(card.client().groupName())))
+                        && card.state() != ClientState.IDLE
+                        && at.apply(ClientDetail.SHORT).height()
+                                > at.apply(ClientDetail.NAME).height()
                         && card.extras().stream().noneMatch(CardPart.Button.class::isInstance);
         return (keepsPartitions
                         ? Stream.of(ClientDetail.SHORT)
-                        : Stream.of(ClientDetail.SHORT, ClientDetail.NAME))
+                        : Stream.of(ClientDetail.SHORT, ClientDetail.NAME, ClientDetail.LOW))
                 .filter(detail -> detail.compareTo(card.detail()) > 0)
-                .map(detail -> summary.card(card.client(), detail, 0, card.width()))
+                .map(at)
                 .filter(lower -> lower.height() <= room)
                 .findFirst()
                 .orElse(card);

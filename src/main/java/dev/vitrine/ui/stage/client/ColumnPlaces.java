@@ -134,7 +134,16 @@ final class ColumnPlaces {
                                 ? new PartIndex(key.item + 1, 0)
                                 : new PartIndex(key.item, key.part + 1));
         double end = next == null ? column.bottom() + overhang : next - (endsItem ? GAP_MIN : 0);
-        return tops.getOrDefault(key, 0.0) + heights.get(key.part) - end;
+        double top = tops.getOrDefault(key, 0.0);
+        if (key.part == 1) {
+            // The head of a frame can be higher than its room.
+            top =
+                    Math.max(
+                            top,
+                            tops.getOrDefault(new PartIndex(key.item, 0), 0.0)
+                                    + heights.getFirst());
+        }
+        return top + heights.get(key.part) - end;
     }
 
     /// @param spare how much it can grow without moving another

@@ -79,7 +79,7 @@ public record ConsumerSummary(
             return List.of();
         }
         NoteOnCard note = new NoteOnCard(drawing, content, view, width);
-        List<CardPart> notes = new ArrayList<>(new StartNote(note, consumer).parts());
+        List<CardPart> notes = new ArrayList<>(new StartNote(note, consumer).parts(detail));
         boolean hasRoom = detail == ClientDetail.FULL && !content.isFocused();
         notes.addAll(new FailureNote(note, consumer).parts(hasRoom));
         notes.addAll(new ReturnNote(note, consumer).parts());

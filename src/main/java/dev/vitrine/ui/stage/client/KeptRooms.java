@@ -43,6 +43,9 @@ final class KeptRooms {
     private final Outlook outlook;
     private final List<Entry> entries = new ArrayList<>();
 
+    /// The height of a card with only its name. It is less in a very full column.
+    private final double nameOnly;
+
     /// A frame with its cards, or something that stands alone.
     private static final class Entry {
         /// Empty unless it is a frame.
@@ -59,7 +62,16 @@ final class KeptRooms {
         private double gap = GroupFrame.CARD_GAP;
     }
 
-    private KeptRooms(StageContent content) {
+    private KeptRooms(StageContent content, List<ColumnItem> items) {
+        this.nameOnly =
+                items.stream()
+                        .flatMap(item ->
+                                item instanceof GroupFrame frame
+                                        ? frame.allCards().stream()
+                                        : Stream.empty())
+                        .mapToDouble(card -> ClientCard.heightMin(card.detail()))
+                        .max()
+                        .orElse(NAME);
         this.content = content;
         this.outlook = content.options().showsInternals() ? Outlook.NONE : content.outlook();
     }
@@ -67,7 +79,7 @@ final class KeptRooms {
     /// The rooms for the items, and for the clients of the fullest step if all of them fit.
     static List<Stack> of(
             StageContent content, List<ColumnItem> items, boolean produces, double height) {
-        KeptRooms kept = new KeptRooms(content);
+        KeptRooms kept = new KeptRooms(content, items);
         for (int i = 0; i < items.size(); i++) {
             kept.add(items.get(i), i);
         }
@@ -246,7 +258,12 @@ final class KeptRooms {
                                             : 0);
                     double writes = plan.output().topic().isEmpty() ? 0 : NOTE;
                     return new Room(
-                            key, NAME + writes, details, outlook.cards().ofConsumer(plan), LIST, 0);
+                            key,
+                            nameOnly + writes,
+                            details,
+                            outlook.cards().ofConsumer(plan),
+                            LIST,
+                            0);
                 })
                 .orElseGet(() -> fixed(key, height));
     }

@@ -51,8 +51,12 @@ record RouteNotes(DrawingBuilder drawing, StageContent content, ClientView clien
     }
 
     private List<CardPart> addresses(Addresses addresses, NodeView first) {
-        List<CardPart> lines = plain(say("first address:"));
-        lines.addAll(lines(say("broker %s", first.id()), TextStyle.STRONG, Ink.TEXT));
+        List<String> texts =
+                List.of(
+                        say("first address: broker %s", first.id()),
+                        say("first: broker %s", first.id()));
+        List<CardPart> lines = new ArrayList<>();
+        lines.add(CardPart.Line.firstThatFits(drawing, texts, Ink.TEXT, CardNote.inner(width)));
         List<CardPart> learnt = new ArrayList<>();
         for (NodeView broker : content.brokers()) {
             if (!addresses.unreachable(broker.id()).isEmpty()) {

@@ -11,8 +11,10 @@ import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.stage.content.ClientColours;
 import dev.vitrine.ui.stage.content.StageClient;
+import dev.vitrine.ui.stage.content.StageOptions;
 import dev.vitrine.ui.stage.part.CardNote;
 import dev.vitrine.ui.stage.part.CardPart;
+import dev.vitrine.ui.stage.part.ClientDetail;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.workload.ShownConsumer;
 
@@ -21,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /// Says what a consumer's `auto.offset.reset` is, and whether it decided where the consumer began.
 /// A consumer asks a broker for the ends of a log only when it has no valid committed offset.
@@ -34,18 +35,19 @@ record StartNote(NoteOnCard note, StageClient consumer) {
                     "latest", english("it began at the end"),
                     "none", english("it stopped with an error"));
 
-    List<CardPart> parts() {
+    List<CardPart> parts(ClientDetail detail) {
         if (!note.isWanted(Sign.START)
                 || !note.content().options().explains(Term.AUTO_OFFSET_RESET)) {
             return List.of();
         }
         String reset = new ShownConsumer(note.client().settings()).reset();
-        if (!consumer.isHere() && startsWithOther(reset)) {
-            return List.of();
-        }
+
         boolean hasFailed =
                 note.client().errors().containsKey(OUT_OF_RANGE)
                         && !note.client().exception().isEmpty();
+        if (!consumer.isHere() && !hasFailed && startsAgain()) {
+            return List.of();
+        }
         Ink ink = hasFailed ? Ink.DANGER_TEXT : ClientColours.ink(consumer);
         CardPart.Span name = new CardPart.Span(ShownConsumer.RESET, TextStyle.BODY, Ink.TEXT);
         CardPart.Span value = new CardPart.Span(reset, TextStyle.NAME, ink);
@@ -57,39 +59,35 @@ record StartNote(NoteOnCard note, StageClient consumer) {
             lines.add(new CardPart.Line(List.of(name)));
             lines.add(new CardPart.Line(List.of(value)));
         }
-        String outcome = outcome(PLACES.get(reset));
-        if (!outcome.isEmpty()) {
+        String outcome = outcome(PLACES.get(reset), detail == ClientDetail.FULL);
+        if (!outcome.isEmpty() && detail.compareTo(ClientDetail.LOW) < 0) {
             lines.addAll(note.words(outcome, TextStyle.STRONG, Ink.TEXT));
         }
         return note.of(Sign.START, ink, lines);
     }
 
-    /// Whether the step starts it again with another value, which the text is about.
-    private boolean startsWithOther(String reset) {
-        boolean isNamedBefore =
-                note.content().options().references().stream()
-                        .anyMatch(each -> each.sign() == Sign.START && !each.isResult());
-        List<String> values =
-                note.content().options().actions().stream()
-                        .flatMap(action ->
+    /// Whether the step is about to start it again. The text is then about the next start.
+    private boolean startsAgain() {
+        StageOptions options = note.content().options();
+        return options.references().stream()
+                        .noneMatch(each -> each.sign() == Sign.START && !each.isResult())
+                && options.actions().stream()
+                        .anyMatch(action ->
                                 action instanceof Action.StartConsumer(var plan)
-                                                && plan.name().equals(consumer.name())
-                                        ? Stream.ofNullable(
-                                                plan.settings().get(ShownConsumer.RESET))
-                                        : Stream.empty())
-                        .toList();
-        return !isNamedBefore && !values.isEmpty() && !values.contains(reset);
+                                        && plan.name().equals(consumer.name()));
     }
 
     /// @param place null for a value that is not known here
     /// @return empty until the consumer has begun
-    private String outcome(@Nullable String place) {
+    private String outcome(@Nullable String place, boolean withReason) {
         GroupView group = consumer.group();
         if (place == null || group == null) {
             return "";
         }
         if (note.client().errors().containsKey(OUT_OF_RANGE)) {
-            return say("the record at its offset was gone, so %s", say(place));
+            return withReason
+                    ? say("the record at its offset was gone, so %s", say(place))
+                    : say(place);
         }
         if (hasSent(RequestApi.LIST_OFFSETS)) {
             return group.lags().size() > 1

@@ -73,14 +73,10 @@ public record CardNeeds(List<OfStep> steps, Set<String> withTables) {
                         switch (sign) {
                             case REQUESTS, BATCH_SETTINGS -> ONE_LINE;
                             case QUOTA, LOAD, THROTTLED, INJECTED -> TWO_LINES;
-                            case ACKS,
-                                    KEPT,
-                                    NOTE,
-                                    ADDRESSES,
-                                    TOPIC_NAME,
-                                    TOLD_OFFSET,
-                                    BATCH_COSTS ->
+                            case ACKS, KEPT, NOTE, TOPIC_NAME, TOLD_OFFSET, BATCH_COSTS ->
                                     FOUR_LINES;
+                            case ADDRESSES -> FOUR_LINES + 2 * LINE;
+                            case BARRIER -> 2 * LINE;
                             case REMAINDER, LINGERING -> TABLE;
                             default -> 0;
                         });

@@ -242,7 +242,7 @@ final class ProgressRule implements SignRule {
                 "✓");
     }
 
-    /// Only for a group's only consumer, where an earlier run has left no reads.
+    /// Only for a group's only consumer while it runs, and if an earlier run has left no reads.
     private static void began(ShownReplica replica, Readings group, Notes notes) {
         Reader reader = group.reader();
         List<Read> reads = reader.reads();
@@ -250,7 +250,8 @@ final class ProgressRule implements SignRule {
             return;
         }
         ClientView consumer = reader.clients().getFirst();
-        if (reads.isEmpty() ? reader.passed() <= 0 : consumer.run().recordsBefore() > 0) {
+        if (!consumer.isHere()
+                || (reads.isEmpty() ? reader.passed() <= 0 : consumer.run().recordsBefore() > 0)) {
             return;
         }
         notes.addIfRoom(
