@@ -19,6 +19,7 @@ import javafx.geometry.Point2D;
 import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.control.Button;
+import javafx.scene.control.Labeled;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.ScrollPane;
@@ -271,11 +272,24 @@ final class OpenWindow implements AutoCloseable {
     void click(String css) {
         Await.until(css, () -> visible(css).isPresent());
         clickOn(() -> {
-            Node target = visible(css).orElseThrow();
+            Node target = visible(css).orElseThrow(() -> gone(css));
             scrollTo(target);
             Bounds at = target.localToScreen(target.getLayoutBounds());
             return new Point2D(at.getCenterX(), at.getCenterY());
         });
+    }
+
+    /// What the window says instead tells why.
+    private AssertionError gone(String css) {
+        List<String> texts =
+                window.scene().getRoot().lookupAll(".label").stream()
+                        .filter(each -> withParents(each).allMatch(Node::isVisible))
+                        .flatMap(each ->
+                                each instanceof Labeled label
+                                        ? Stream.ofNullable(label.getText())
+                                        : Stream.empty())
+                        .toList();
+        return new AssertionError(css + " went before the click. The window says " + texts);
     }
 
     /// Clicks twice at one place, whatever is there after the first click.
