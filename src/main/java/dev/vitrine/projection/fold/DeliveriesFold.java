@@ -79,7 +79,7 @@ public final class DeliveriesFold implements Copyable {
 
     public void answered(Event.ResponseSent event) {
         Producer producer = producer(event.clientId(), RequestApi.of(event.api()));
-        if (producer != null) {
+        if (producer != null && !producer.usesAnother(event.node(), event.connection())) {
             producer.answered(event);
             Attempt last = producer.current(event.node());
             if (last != null && last.result() == Result.REFUSED) {
@@ -247,6 +247,10 @@ public final class DeliveriesFold implements Copyable {
 
         void requested(int node, long connection, List<TopicPartition> about) {
             begin();
+            if (usesAnother(node, connection)) {
+                // A broker reads nothing while it owes an answer, so it may not have seen the end.
+                unanswered(node);
+            }
             connections.put(node, connection);
             Attempt last = current(node);
             boolean isRefused = last != null && last.result() == Result.REFUSED;
@@ -256,6 +260,11 @@ public final class DeliveriesFold implements Copyable {
                 int number = Math.max(numberAt(node, about), last == null ? 1 : last.number());
                 put(new Attempt(node, about, Result.WAITING, "", number));
             }
+        }
+
+        /// Whether its newest request to a broker came on another connection.
+        boolean usesAnother(int node, long connection) {
+            return connections.getOrDefault(node, connection) != connection;
         }
 
         private int numberAt(int node, List<TopicPartition> about) {
