@@ -38,6 +38,7 @@ final class PartitionFold implements Copyable {
     private List<Integer> proposedIsr = List.of();
     private List<Integer> elr = List.of();
     private int leader = -1;
+    private long electedAtMs;
     private int leaderEpoch = -1;
     private int partitionEpoch = UNKNOWN;
     private List<Range> lost = List.of();
@@ -80,6 +81,7 @@ final class PartitionFold implements Copyable {
             int next = event.leader();
             boolean isUnclean = next >= 0 && !isr.contains(next) && !elr.contains(next);
             past = past.afterElection(isUnclean, former(leading));
+            electedAtMs = event.atMs();
         }
         past =
                 past.afterLeavingIsr(
@@ -96,11 +98,13 @@ final class PartitionFold implements Copyable {
         recordsLost();
     }
 
-    private static @Nullable FormerLeader former(@Nullable NodeView node) {
+    private @Nullable FormerLeader former(@Nullable NodeView node) {
         if (node == null || (node.isUp() && node.state() != NodeState.STOPPING)) {
             return null;
         }
-        return new FormerLeader(node.id(), node.isUp());
+        // The controller may elect a broker that is dead, and not yet fenced.
+        boolean hasNeverLed = !node.isUp() && node.sinceMs() < electedAtMs;
+        return hasNeverLed ? past.formerLeader() : new FormerLeader(node.id(), node.isUp());
     }
 
     void isrProposed(Event.IsrProposed event) {
