@@ -285,7 +285,7 @@ final class ReadingRule implements SignRule {
         }
         if (consumers > 1) {
             forms.add(say("%s consumers failed here in turn", consumers));
-            forms.add(say("%s failed here in turn", consumers));
+            forms.add(say("%s consumers failed here", consumers));
         }
         forms.addAll(List.of(say("failed here"), say("failed")));
         return forms.toArray(String[]::new);
