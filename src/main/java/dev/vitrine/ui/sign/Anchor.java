@@ -12,7 +12,8 @@ public sealed interface Anchor {
     /// Above or below some records.
     ///
     /// @param group whose line it stands in; empty for a word about the log itself
-    record Cells(Range offsets, String group) implements Anchor {}
+    /// @param shown those of the offsets that have a cell
+    record Cells(Range offsets, String group, Range shown) implements Anchor {}
 
     /// After the last record, about some columns.
     record End(Range offsets) implements Anchor {}

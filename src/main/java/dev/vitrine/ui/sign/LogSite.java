@@ -35,10 +35,12 @@ public record LogSite(LogDrawing log, List<Box> names, List<Box> lines, Map<Stri
                             Stream.of(in(names, 0), after(), in(lines, 0))
                                     .flatMap(List::stream)
                                     .toList());
-            case Anchor.Cells(Range offsets, String group) ->
-                    cells(offsets).ifPresent(cells -> atCells(placer, note, offsets, cells, group));
+            case Anchor.Cells(Range offsets, String group, Range _) ->
+                    shown(offsets)
+                            .ifPresent(it ->
+                                    atCells(placer, note.within(it), offsets, cells(it), group));
             case Anchor.End(Range offsets) -> {
-                Box cells = cells(offsets).orElse(null);
+                Box cells = shown(offsets).map(this::cells).orElse(null);
                 double x = cells == null ? end() : cells.x();
                 placer.add(
                         note,
@@ -188,14 +190,16 @@ public record LogSite(LogDrawing log, List<Box> names, List<Box> lines, Map<Stri
         }
     }
 
-    /// The box around the visible cells of some columns.
-    private Optional<Box> cells(Range columns) {
-        LogTrack track = log.track();
-        long first = Math.max(columns.from(), track.window().from());
-        long last = Math.min(columns.to(), track.window().to()) - 1;
-        return first > last
-                ? Optional.empty()
-                : Optional.of(track.cell(first).union(track.cell(last)));
+    /// Those of some columns that are visible.
+    private Optional<Range> shown(Range columns) {
+        OffsetWindow window = log.track().window();
+        long from = Math.max(columns.from(), window.from());
+        long to = Math.min(columns.to(), window.to());
+        return from < to ? Optional.of(new Range(from, to)) : Optional.empty();
+    }
+
+    private Box cells(Range shown) {
+        return log.track().cell(shown.from()).union(log.track().cell(shown.to() - 1));
     }
 
     private double end() {

@@ -76,8 +76,23 @@ public record Note(
     public Note over(long from, long to) {
         String group =
                 meaning.about().getFirst() instanceof Subject.OfGroup(String name) ? name : "";
-        Anchor cells = new Anchor.Cells(new Range(from, to), group);
+        Range offsets = new Range(from, to);
+        Anchor cells = new Anchor.Cells(offsets, group, offsets);
         return new Note(id + "-" + from, forms, look, meaning.at(from, to), cells, isNamed, tip);
+    }
+
+    /// The same where only some of its records have a cell.
+    Note within(Range shown) {
+        return at instanceof Anchor.Cells(Range offsets, String group, Range _)
+                ? new Note(
+                        id,
+                        forms,
+                        look,
+                        meaning,
+                        new Anchor.Cells(offsets, group, shown),
+                        isNamed,
+                        tip)
+                : this;
     }
 
     /// The same after the last record of its log.

@@ -20,25 +20,32 @@ import dev.vitrine.ui.draw.DrawingInput;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.FontMeasure;
 import dev.vitrine.ui.draw.LayoutFaults;
+import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.log.StoredBatch;
 import dev.vitrine.ui.stage.StageLayout;
 import dev.vitrine.ui.stage.content.RecordContents;
 import dev.vitrine.ui.stage.content.StageOptions;
 import dev.vitrine.ui.still.StageMeasure;
+import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Theme;
+import dev.vitrine.ui.theme.Tint;
 import dev.vitrine.workload.ledger.GroupPosition;
 import dev.vitrine.workload.ledger.RecordFate;
 import dev.vitrine.workload.ledger.RecordId;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /// The signs for batches, for transactions, and for what the producer `shop` knows.
@@ -100,7 +107,7 @@ final class ProducerSignsTest {
         for (int number : numbers) {
             RecordId id = new RecordId("shop", number);
             RecordRow.Place place = new RecordRow.Place(first, isNumbered ? number - 1 : -1, size);
-            String value = id + " " + NAMES.get(number - 1);
+            String value = id + " " + NAMES.get((number - 1) % NAMES.size());
             rows.add(new RecordRow(rows.size(), 0, 0, "–", value, "", "", -1, null, id, place));
         }
         script.grow("orders", 0, numbers.length);
@@ -272,6 +279,40 @@ final class ProducerSignsTest {
         assertThat(texts(Sign.BATCH, drawing)).containsExactly("batch of 1", "one batch of 3");
         assertThat(texts(Sign.LINGERING, drawing)).hasSize(1);
         assertThat(card(drawing)).contains("linger.ms=8000").doesNotContain("acks");
+    }
+
+    /// @param last the records of the last batch, which move the first cell along its batch
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4, 5})
+    void batchThatBeginsBeforeTheFirstCellHasAnOpenBracket(int last) {
+        shop(Map.of("linger.ms", "8000"));
+        for (int number = 1; number < 25; number += 5) {
+            store(true, IntStream.range(number, number + 5).toArray());
+        }
+        store(true, IntStream.range(26, 26 + last).toArray());
+
+        Drawing drawing = draw();
+
+        long first =
+                LongStream.range(0, rows.size())
+                        .filter(offset -> drawing.element("cell-orders-0@1-" + offset) != null)
+                        .findFirst()
+                        .orElseThrow();
+        List<String> brackets = texts(Sign.BATCH, drawing);
+        assertThat(first).isPositive();
+        assertThat(hooks(drawing)).isEqualTo(2L * brackets.size() - (first % 5 == 0 ? 0 : 1));
+        assertThat(brackets.getFirst()).matches(".*batch of 5|…");
+    }
+
+    /// The upright ends of all brackets.
+    private static long hooks(Drawing drawing) {
+        return drawing.shapes().stream()
+                .flatMap(shape -> shape instanceof Shape.Path path ? Stream.of(path) : Stream.of())
+                .filter(path -> path.tint().equals(Tint.of(Ink.hueText(0))))
+                .flatMapToInt(path ->
+                        IntStream.range(1, path.xs().size())
+                                .filter(i -> path.xs().get(i).equals(path.xs().get(i - 1))))
+                .count();
     }
 
     @Test

@@ -79,12 +79,19 @@ final class BatchRule implements SignRule {
         }
 
         private Note bracket(String... forms) {
+            // The row may begin in the middle of the batch.
+            boolean beginsEarlier =
+                    stored.from() == replica.cells().getFirst().offset() && isPart();
             return replica.note(
                             "batch",
                             meaning(Ink.hueText(content.hue(replica.id()))),
                             Look.BRACKET,
                             forms)
-                    .over(stored.from(), stored.to());
+                    .over(beginsEarlier ? stored.first() : stored.from(), stored.to());
+        }
+
+        private boolean isPart() {
+            return stored.records() > stored.to() - stored.from();
         }
 
         Note counted() {
@@ -92,8 +99,9 @@ final class BatchRule implements SignRule {
                 return bracket(say("full batch: left at once"), say("full batch"), say("batch"));
             }
             String records = grouped(stored.records());
-            if (stored.records() > stored.to() - stored.from()) {
-                return bracket(say("part of a batch of %s", records), say("batch"), "…");
+            if (isPart()) {
+                return bracket(
+                        say("part of a batch of %s", records), say("batch of %s", records), "…");
             }
             return bracket(
                     say("one batch of %s", records),
