@@ -137,6 +137,11 @@ public final class StreamsPicture {
     }
 
     public Drawing draw() {
+        content.arrangeAsStreams(
+                List.of(
+                        program.topic(),
+                        CountingTopology.repartitionTopic(program.application()),
+                        CountingTopology.changelog(program.application())));
         double room = input.height() - MARGIN - FOOT;
         double high = Math.floor(Math.clamp(room - ARROW - PROGRAM, TOPIC_MIN, TOPIC_MAX));
         double top = MARGIN + Math.floor(Math.max(0, room - high - ARROW - PROGRAM) / 2);

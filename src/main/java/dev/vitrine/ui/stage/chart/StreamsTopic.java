@@ -2,7 +2,6 @@ package dev.vitrine.ui.stage.chart;
 
 import static dev.vitrine.text.Texts.say;
 
-import dev.vitrine.event.TopicPartition;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.projection.snapshot.Snapshot.TopicView;
@@ -96,8 +95,7 @@ record StreamsTopic(
                         isUp ? ReplicaRole.LEADER : ReplicaRole.GONE,
                         log.highWatermark(),
                         LogRow.NEVER,
-                        // Each topic has one colour, so that no row seems to become another.
-                        content.hue(new TopicPartition(partition.id().topic(), 0)),
+                        content.hue(partition.id()),
                         List.of(),
                         List.of(),
                         contents);

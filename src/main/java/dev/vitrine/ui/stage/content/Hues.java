@@ -5,6 +5,7 @@ import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.TopicView;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /// Gives each partition on the stage the number of its colour.
@@ -16,7 +17,7 @@ final class Hues {
 
     private final Map<String, Integer> ordinals = new HashMap<>();
 
-    /// The hue of each topic's first row, where the rows of a grid are counted through.
+    /// The hue of each topic's first row, where the rows are counted through.
     private final Map<String, Integer> firstRows = new HashMap<>();
 
     private final boolean isLesson;
@@ -44,6 +45,14 @@ final class Hues {
                                         .partitions()
                                         .getOrDefault(topic.name(), 0));
             }
+        }
+    }
+
+    /// The same for some topics side by side. All have as many partitions as the first.
+    void arrangeInARow(List<String> topics, int partitions) {
+        coloursTopics = topics.size() * partitions > COLOURED_PARTITIONS_MAX;
+        for (int i = 0; i < topics.size(); i++) {
+            firstRows.put(topics.get(i), coloursTopics ? i : i * partitions);
         }
     }
 

@@ -330,6 +330,14 @@ public final class StageContent {
         picture = Lesson.Picture.TOPICS;
     }
 
+    /// Only for the picture of a Kafka Streams program, before it draws.
+    ///
+    /// @param shown the topic that the program reads, and then its own ones
+    public void arrangeAsStreams(List<String> shown) {
+        TopicView read = snapshot.topic(shown.getFirst());
+        hues.arrangeInARow(shown, read == null ? 1 : read.partitions().size());
+    }
+
     /// Only for `StageLayout`, before it draws. The producers get the order of their topics, so
     /// that their wires do not cross.
     ///

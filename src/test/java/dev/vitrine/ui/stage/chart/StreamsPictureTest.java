@@ -17,6 +17,8 @@ import dev.vitrine.ui.gallery.Exhibit;
 import dev.vitrine.ui.stage.StageLayout;
 import dev.vitrine.ui.stage.Stages;
 import dev.vitrine.ui.stage.content.StageOptions;
+import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.ui.theme.Tint;
 
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -27,6 +29,8 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// The picture of a Kafka Streams program, in a recording of the lesson `streams-count`.
 class StreamsPictureTest {
@@ -59,11 +63,32 @@ class StreamsPictureTest {
     }
 
     private static List<String> texts(Snapshot now, Set<Term> terms) {
+        return draw(now, terms).labels().stream().map(Shape.Label::text).toList();
+    }
+
+    private static Drawing draw(Snapshot now, Set<Term> terms) {
         StageLayout stage = Fx.on(StageLayout::new);
         stage.setOptions(options(Sign.REPARTITION_TOPIC, terms));
         Exhibit exhibit = new Exhibit(() -> stage, "", "", now, now.atMs(), null, WIDTH, HEIGHT);
-        Drawing drawing = Stages.draw(stage, exhibit, WIDTH, HEIGHT, null);
-        return drawing.labels().stream().map(Shape.Label::text).toList();
+        return Stages.draw(stage, exhibit, WIDTH, HEIGHT, null);
+    }
+
+    @Test
+    void eachOfSixPartitionsHasItsOwnColour() {
+        List<Ink> hues = IntStream.range(0, Ink.HUES).mapToObj(Ink::hueText).toList();
+
+        List<Ink> cells =
+                draw(restored, ALL).shapes().stream()
+                        .flatMap(shape ->
+                                shape instanceof Shape.Plate plate && plate.box().height() > 40
+                                        ? Stream.ofNullable(plate.fill())
+                                        : Stream.empty())
+                        .map(Tint::ink)
+                        .filter(hues::contains)
+                        .distinct()
+                        .toList();
+
+        assertThat(cells).isEqualTo(hues);
     }
 
     @Test
