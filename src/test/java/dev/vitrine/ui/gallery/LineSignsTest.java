@@ -4,8 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.event.Event;
 import dev.vitrine.event.Event.SentRecord;
+import dev.vitrine.lesson.Reference;
+import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
+import dev.vitrine.lesson.ViewDirective.Target;
+import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.Fx;
+import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawingInput;
 import dev.vitrine.ui.draw.DrawnElement;
@@ -18,18 +23,22 @@ import dev.vitrine.ui.stage.content.StageOptions;
 import dev.vitrine.ui.theme.Theme;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// The lines between clients and brokers show what stops a request, and what a broker answered.
 final class LineSignsTest {
     private static final double WIDTH = 1_150;
     private static final double HEIGHT = 440;
     private static final int PRODUCE = 0;
+    private static final int FETCH = 1;
     private static final int JOIN_GROUP = 11;
 
     private final ClusterScript script = new ClusterScript();
@@ -48,11 +57,22 @@ final class LineSignsTest {
         stage.setOptions(new StageOptions(true, terms, List.of()));
     }
 
+    private void referTo(Sign sign, String client) {
+        Target thing = new Target.OfThing(new Subject.OfClient(client));
+        List<Reference> references = List.of(Reference.to(sign, List.of(thing), null));
+        stage.setOptions(
+                new StageOptions(true, EnumSet.allOf(Term.class), List.of(), references, null));
+    }
+
     private Drawing draw() {
+        return draw(script);
+    }
+
+    private Drawing draw(ClusterScript cluster) {
         DrawingInput input =
                 new DrawingInput(
-                        script.snapshot(),
-                        script.nowMs(),
+                        cluster.snapshot(),
+                        cluster.nowMs(),
                         WIDTH,
                         HEIGHT,
                         0,
@@ -175,6 +195,25 @@ final class LineSignsTest {
         assertThat(signs()).containsExactly("answer-shop: stored");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void failedTryFadesWithTheTryThatWasStored(boolean isRefused) {
+        referTo(Sign.RECORDS, "shop");
+        send(1, "Fay 7 €");
+        script.ask("shop", 1, "Produce", "orders-0");
+        if (isRefused) {
+            script.partition("orders", 0, List.of(1, 2, 3), 2);
+            script.answer("shop", 1, "Produce", "NOT_LEADER_OR_FOLLOWER");
+        } else {
+            failOver();
+        }
+        assertThat(signs()).hasSize(1);
+
+        store(2, 1);
+
+        assertThat(signs()).isEmpty();
+    }
+
     @Test
     void heldAnswerIsLostWithItsBroker() {
         fault("hold PRODUCE clients->1");
@@ -252,6 +291,59 @@ final class LineSignsTest {
         fault("hold JOIN_GROUP cook->1");
         park("cook", JOIN_GROUP, false);
         assertThat(signs()).containsExactly("barrier-requests-cook@1: held");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3})
+    void barrierKeepsAwayFromTheLinesToOtherBrokers(int held) {
+        ClusterScript three = new ClusterScript();
+        three.nodes(3);
+        three.topic("orders", List.of(List.of(1), List.of(2), List.of(3)));
+        // The cards below push the first one up.
+        for (String name : List.of("cook", "waiter", "boss")) {
+            three.consumer(name, "orders", "");
+        }
+        for (int node = 1; node <= 3; node++) {
+            three.connect("cook", node, "java");
+            three.ask("cook", node, "Fetch", "orders-" + (node - 1));
+        }
+        three.emit(
+                new Event.FaultInjected(Event.OUTSIDE, three.nowMs(), "hold FETCH cook->" + held));
+        long connection = three.connection("cook", held);
+        three.emit(
+                new Event.FrameParked(
+                        held,
+                        three.nowMs(),
+                        1,
+                        connection,
+                        Event.OUTSIDE,
+                        held,
+                        false,
+                        FETCH,
+                        1,
+                        false,
+                        80,
+                        -1));
+        referTo(Sign.BARRIER, "cook");
+
+        Drawing drawing = draw(three);
+
+        Box sign =
+                Objects.requireNonNull(drawing.element("barrier-requests-cook@" + held)).bounds();
+        List<Box> parts =
+                drawing.shapes().stream()
+                        .flatMap(each ->
+                                each instanceof Shape.Plate it
+                                        ? Stream.of(it.box())
+                                        : Stream.empty())
+                        .filter(sign::contains)
+                        .toList();
+        assertThat(parts).hasSize(2);
+        assertThat(drawing.shapes())
+                .filteredOn(Shape.Wire.class::isInstance)
+                .hasSize(3)
+                .filteredOn(wire -> parts.stream().anyMatch(wire::reaches))
+                .hasSize(1);
     }
 
     @Test

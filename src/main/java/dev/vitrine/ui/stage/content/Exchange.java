@@ -103,14 +103,10 @@ public record Exchange(ClientView producer, Kind kind, Attempt attempt, int held
             // An arrow from a broker that is down would look like a new answer.
             boolean isOver =
                     each.result() == Delivery.Result.STORED
-                            && (!content.isUp(each.node())
-                                    || !content.wants(
-                                            Sign.ANSWER,
-                                            Sign.SENT_AGAIN,
-                                            Sign.TWICE,
-                                            Sign.BARRIER,
-                                            Sign.STATE,
-                                            Sign.OVERTAKEN));
+                            ? !content.isUp(each.node()) || !showsPastTries(content)
+                            : isStoredLater(each, delivery)
+                                    && !showsPastTries(content)
+                                    && !content.names(Sign.INJECTED);
             // The answer comes when the records have arrived in the picture.
             boolean isEarly =
                     each.result() == Delivery.Result.STORED && content.isOnItsWay(producer.name());
@@ -127,6 +123,20 @@ public record Exchange(ClientView producer, Kind kind, Attempt attempt, int held
             MetadataQuestion.of(content, producer).ifPresent(all::add);
         }
         return all;
+    }
+
+    private static boolean showsPastTries(StageContent content) {
+        return content.wants(
+                Sign.ANSWER, Sign.SENT_AGAIN, Sign.TWICE, Sign.BARRIER, Sign.STATE, Sign.OVERTAKEN);
+    }
+
+    /// Whether a later try has stored the records. Alone, the failed one would look like the last.
+    private static boolean isStoredLater(Attempt failed, Delivery delivery) {
+        return delivery.attempts().stream()
+                .anyMatch(each ->
+                        each.result() == Delivery.Result.STORED
+                                && each.number() > failed.number()
+                                && each.partitions().containsAll(failed.partitions()));
     }
 
     private static Kind kind(Delivery.Result result) {

@@ -271,6 +271,10 @@ public final class LinkLines implements Routes {
         return drawn(key -> !key.toBroker() && key.client().equals(client) && key.node() == node);
     }
 
+    List<Shape.Wire> drawn() {
+        return drawn(_ -> true);
+    }
+
     private List<Shape.Wire> drawn(Predicate<Key> wanted) {
         return wires.keySet().stream().filter(wanted).map(wires::get).toList();
     }

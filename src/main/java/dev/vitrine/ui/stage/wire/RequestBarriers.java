@@ -4,6 +4,7 @@ import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.config.QuotaKey;
 import dev.vitrine.event.Event;
+import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.projection.snapshot.FrameTraffic.Held;
 import dev.vitrine.projection.snapshot.RequestApi;
@@ -24,11 +25,17 @@ import dev.vitrine.ui.stage.content.StageContent;
 import dev.vitrine.ui.stage.geometry.StageGeometry;
 import dev.vitrine.ui.stage.part.WrappedPill;
 import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.workload.ConsumerPlan;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// Draws a barrier where a fault or a quota stops a client's requests that carry no records, such
 /// as Fetch or JoinGroup. A Fetch is stopped on the lines of the records, and another request on a
@@ -44,22 +51,35 @@ public record RequestBarriers(
     /// In a narrower gap the words reach over the edges of the cards.
     private static final double WORDS_MIN = 70;
 
-    /// How far from the client a barrier is, as a share of the line.
-    private static final double FROM_CLIENT = 0.35;
+    /// How far from the client a barrier may be, as a share of the line; the best first. The lines
+    /// of a client lie close together at its card.
+    private static final List<Double> FROM_CLIENT = List.of(0.35, 0.5, 0.65, 0.8);
 
     private record Ends(String client, int node) {}
 
     private record Barrier(
             Ends ends, List<Shape.Wire> wires, boolean atLeft, String text, Sign sign) {}
 
-    /// Whether the words of a throttled consumer need room. The room stays while its quota does, so
-    /// that no card moves with each pause.
+    /// Whether the words at the line of a consumer need room. The room stays for the chapter, or
+    /// while a quota does, so that no card moves with each pause.
     public static boolean needsRoom(StageContent content) {
         return !content.options().showsInternals()
                 && (content.snapshot().throttling().quotas().stream()
                                 .anyMatch(each ->
                                         each.key().equals(QuotaKey.CONSUMER_BYTE_RATE.text()))
-                        || (content.chapterNames(Sign.THROTTLED) && content.hasConsumers()));
+                        || (content.chapterNames(Sign.THROTTLED) && content.hasConsumers())
+                        || content.references().anyMatch(each -> isAtConsumer(each, content)));
+    }
+
+    private static boolean isAtConsumer(Reference reference, StageContent content) {
+        return reference.sign() == Sign.BARRIER
+                && Stream.concat(
+                                content.outlook().consumers().stream().map(ConsumerPlan::name),
+                                content.clients().stream()
+                                        .filter(ClientView::consumes)
+                                        .map(ClientView::name))
+                        .anyMatch(
+                                name -> reference.subjects().contains(new Subject.OfClient(name)));
     }
 
     void draw() {
@@ -103,9 +123,11 @@ public record RequestBarriers(
             }
         }
         barriers.removeIf(each -> each.wires.isEmpty());
-        barriers.forEach(each -> bars(each).forEach(bar -> LineMarks.bar(drawing, bar, ink(each))));
+        Map<Barrier, List<Box>> bars = new LinkedHashMap<>();
+        barriers.forEach(each -> bars.put(each, bars(each)));
+        bars.forEach((each, its) -> its.forEach(bar -> LineMarks.bar(drawing, bar, ink(each))));
         // The words come last, so that they keep away from all bars and lines.
-        barriers.forEach(this::words);
+        bars.forEach((each, its) -> words(each, Box.union(its)));
     }
 
     private Barrier held(Ends ends, RequestApi api) {
@@ -127,39 +149,72 @@ public record RequestBarriers(
                 : Ink.WARNING_TEXT;
     }
 
-    private static List<Box> bars(Barrier barrier) {
-        double share = barrier.atLeft ? FROM_CLIENT : 1 - FROM_CLIENT;
+    /// Where they touch no other line, and have their words nearest.
+    private List<Box> bars(Barrier barrier) {
+        List<Shape.Wire> others =
+                lines.drawn().stream().filter(each -> !barrier.wires.contains(each)).toList();
+        return FROM_CLIENT.stream()
+                .map(share -> bars(barrier, share))
+                .filter(bars -> bars.stream().noneMatch(bar -> touches(bar, others)))
+                .min(Comparator.comparingDouble(bars -> toWords(barrier, Box.union(bars))))
+                .orElseGet(() -> bars(barrier, FROM_CLIENT.getFirst()));
+    }
+
+    private static boolean touches(Box bar, List<Shape.Wire> wires) {
+        return wires.stream().anyMatch(wire -> wire.reaches(bar.inset(-AIR)));
+    }
+
+    private double toWords(Barrier barrier, Box bars) {
+        return beside(barrier, bars)
+                .map(words -> Math.abs(words.centreY() - bars.centreY()))
+                .orElse(Double.MAX_VALUE);
+    }
+
+    private static List<Box> bars(Barrier barrier, double fromClient) {
+        double share = barrier.atLeft ? fromClient : 1 - fromClient;
         return barrier.wires.stream()
                 .map(wire -> LineMarks.barAt(wire.xAt(share), wire.yAt(share), BAR))
                 .toList();
     }
 
-    private void words(Barrier barrier) {
+    private double gap(Barrier barrier) {
+        return barrier.atLeft ? lines.leftGap() : lines.rightGap();
+    }
+
+    private WrappedPill pill(Barrier barrier) {
+        return WrappedPill.of(drawing, barrier.text, Math.max(WORDS_MIN, gap(barrier) - 2 * AIR));
+    }
+
+    /// A free place for the words, below or above the bars.
+    private Optional<Box> beside(Barrier barrier, Box bars) {
+        WrappedPill pill = pill(barrier);
+        double gap = gap(barrier);
+        Shape.Wire first = barrier.wires.getFirst();
+        double from = barrier.atLeft ? first.x1() + AIR : first.x2() - gap + AIR;
+        double x =
+                StageGeometry.clamp(
+                        bars.centreX() - pill.width() / 2,
+                        from,
+                        from + gap - 2 * AIR - pill.width());
+        double below = bars.bottom() + AIR;
+        double above = bars.y() - AIR - pill.height();
+        return Stream.of(below, above, below + BAR, above - BAR)
+                .map(y -> pill.at(x, y))
+                .filter(box -> pill.isShown() && box.y() >= 0 && taken.isFree(box))
+                .findFirst();
+    }
+
+    /// @param all the box around its bars
+    private void words(Barrier barrier, Box all) {
         Ends ends = barrier.ends;
         boolean atLeft = barrier.atLeft;
         Ink ink = ink(barrier);
-        Box all = Box.union(bars(barrier));
         Box whole = all.inset(-(NamedElements.SIDE_MIN - LineMarks.BAR_WIDTH) / 2);
-        double gap = atLeft ? lines.leftGap() : lines.rightGap();
-        WrappedPill pill =
-                WrappedPill.of(drawing, barrier.text, Math.max(WORDS_MIN, gap - 2 * AIR));
+        WrappedPill pill = pill(barrier);
         Shape.Wire first = barrier.wires.getFirst();
-        double from = atLeft ? first.x1() + AIR : first.x2() - gap + AIR;
-        double x =
-                StageGeometry.clamp(
-                        all.centreX() - pill.width() / 2,
-                        from,
-                        from + gap - 2 * AIR - pill.width());
-        Box words = null;
-        Box below = pill.at(x, all.bottom() + AIR);
-        Box above = pill.at(x, all.y() - AIR - pill.height());
-        for (Box box :
-                List.of(below, above, pill.at(x, below.y() + BAR), pill.at(x, above.y() - BAR))) {
-            if (pill.isShown() && box.y() >= 0 && taken.isFree(box)) {
-                pill.draw(drawing, box, ink, true);
-                words = box;
-                break;
-            }
+        Box words = beside(barrier, all).orElse(null);
+        if (words != null) {
+            pill.draw(drawing, words, ink, true);
         }
         // Between other lines, the words stand on their own line, at the side of the broker.
         Box onLine =
