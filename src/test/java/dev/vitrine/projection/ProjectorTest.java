@@ -9,6 +9,7 @@ import dev.vitrine.event.Reason;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.projection.snapshot.FrameTraffic;
 import dev.vitrine.projection.snapshot.GroupState;
+import dev.vitrine.projection.snapshot.Majority;
 import dev.vitrine.projection.snapshot.QuorumStatus;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
@@ -840,7 +841,7 @@ class ProjectorTest {
 
         emit(new Event.NodeEnded(1, now, Event.Ending.KILLED, ""));
         assertThat(quorum().leader()).isEqualTo(-1);
-        assertThat(quorum().votersUp()).isEqualTo(1);
+        assertThat(Majority.of(projector.snapshot()).running()).isEqualTo(1);
         emit(role(2, Event.QuorumRole.LEADER));
         assertThat(quorumMembers())
                 .containsExactly(

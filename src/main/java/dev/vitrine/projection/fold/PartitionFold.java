@@ -90,7 +90,7 @@ final class PartitionFold implements Copyable {
         if (partitionEpoch == UNKNOWN) {
             age = new PartitionAge(event.atMs(), 0, 0);
         } else if (leaderEpoch != event.leaderEpoch()) {
-            past = past.afterEpoch(leader, leaderEpoch);
+            past = past.afterEpoch(leader, leaderEpoch, event.atMs());
         }
         if (isLedByAnother(event)) {
             int next = event.leader();

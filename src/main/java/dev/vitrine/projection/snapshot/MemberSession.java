@@ -24,6 +24,12 @@ public record MemberSession(Snapshot now, GroupView group, MemberView member) {
     /// the limit is not known.
     public Optional<Timeout> timeout() {
         Usage.Vanished gone = now.usage().vanished().get(member.memberId());
+        if (gone != null
+                && gone.sessionTimeoutMs() <= 0
+                && group.protocol() == GroupProtocol.CLASSIC) {
+            // The requests of an old recording do not name the limit. The app's clients did.
+            return reported(now, member.clientId()).filter(MemberSession::isRunningSession);
+        }
         if (gone == null || gone.heardAtMs() == ClientActivity.NEVER) {
             return Optional.empty();
         }
@@ -36,5 +42,24 @@ public record MemberSession(Snapshot now, GroupView group, MemberView member) {
                 : Optional.of(
                         new Timeout(
                                 Timeouts.Kind.MEMBER_SESSION, gone.heardAtMs(), limitMs, false));
+    }
+
+    /// The session, or else a timeout that has run out or that waits for a call of `poll`.
+    public Optional<Timeout> anyTimeout() {
+        return timeout()
+                .or(() -> reported(now, member.clientId()).filter(each -> !isRunningSession(each)));
+    }
+
+    /// The timeout for which a client is no member any more.
+    public static Optional<Timeout> expired(Snapshot now, String client) {
+        return reported(now, client).filter(Timeout::hasRunOut);
+    }
+
+    private static Optional<Timeout> reported(Snapshot now, String client) {
+        return Optional.ofNullable(now.diagnostics().obstacles().timeouts().members().get(client));
+    }
+
+    private static boolean isRunningSession(Timeout timeout) {
+        return timeout.kind() == Timeouts.Kind.MEMBER_SESSION && !timeout.hasRunOut();
     }
 }

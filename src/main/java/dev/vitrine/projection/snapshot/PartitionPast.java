@@ -36,7 +36,7 @@ public record PartitionPast(
     /// What the newest leader epoch replaced. A time without a leader does not count.
     ///
     /// @param before the leader; -1 for none
-    public record Election(int before, int epochBefore) {}
+    public record Election(int before, int epochBefore, long atMs) {}
 
     /// Consecutive records that a leader appended for one client.
     public record Write(String client, Range records) {}
@@ -73,16 +73,12 @@ public record PartitionPast(
     }
 
     /// @param leader of the epoch that has ended
-    public PartitionPast afterEpoch(int leader, int epoch) {
-        return leader < 0 && election != null
-                ? this
-                : new PartitionPast(
-                        hasUncleanLeader,
-                        caughtUp,
-                        wiped,
-                        formerLeader,
-                        new Election(leader, epoch),
-                        writes);
+    public PartitionPast afterEpoch(int leader, int epoch, long atMs) {
+        Election next =
+                leader < 0 && election != null
+                        ? new Election(election.before(), election.epochBefore(), atMs)
+                        : new Election(leader, epoch, atMs);
+        return new PartitionPast(hasUncleanLeader, caughtUp, wiped, formerLeader, next, writes);
     }
 
     public PartitionPast afterLeavingIsr(List<Integer> nodes) {

@@ -51,14 +51,4 @@ public record QuorumStatus(
     public List<Member> voters() {
         return members.stream().filter(Member::voter).toList();
     }
-
-    public long votersUp() {
-        return members.stream().filter(member -> member.voter() && member.up()).count();
-    }
-
-    /// Whether too few voters run to elect a leader or to commit anything.
-    public boolean hasNoMajority() {
-        long voters = members.stream().filter(Member::voter).count();
-        return voters > 0 && votersUp() <= voters / 2;
-    }
 }

@@ -135,6 +135,9 @@ record ConsumerWaits(
                         : group.members().stream()
                                 .filter(member -> member.clientId().equals(name))
                                 .toList();
+        if (group != null && own.isEmpty() && mayHaveJoinedAgain(consumer, group)) {
+            return reasons;
+        }
         if (group == null || own.isEmpty()) {
             Message text = Message.of("%s is not a member of group %s now", name, consumer.group());
             return List.of(State.of(text, about, reasons));
@@ -157,6 +160,13 @@ record ConsumerWaits(
             reasons.add(State.of(text, about, List.of()));
         }
         return reasons;
+    }
+
+    /// No request names its process. So a member with the same client id may be this program.
+    private static boolean mayHaveJoinedAgain(ClientView consumer, GroupView group) {
+        return group.members().stream()
+                .anyMatch(each ->
+                        NumberedName.clientIdOf(each.clientId()).equals(consumer.clientId()));
     }
 
     /// What stops the reading of some partitions. Otherwise, that all of them are read to the end.

@@ -10,6 +10,7 @@ import dev.vitrine.event.Reason;
 import dev.vitrine.fault.LinkEnd;
 import dev.vitrine.projection.EventsByHand;
 import dev.vitrine.projection.Keyframe;
+import dev.vitrine.projection.finding.Findings;
 import dev.vitrine.projection.snapshot.Incident;
 import dev.vitrine.projection.snapshot.NumberedName;
 import dev.vitrine.projection.snapshot.OutsideClient;
@@ -17,6 +18,7 @@ import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.Link;
 import dev.vitrine.projection.snapshot.Snapshot.MemberView;
 import dev.vitrine.projection.snapshot.SnapshotLimits;
+import dev.vitrine.projection.snapshot.Subject;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -412,5 +414,19 @@ final class SameClientIdTest extends EventsByHand {
 
         assertThat(projector.snapshot().diagnostics().incidents())
                 .noneMatch(each -> each.kind() == Incident.Kind.REBALANCE_LOOP);
+    }
+
+    @Test
+    void aProgramThatMayHaveJoinedAgainIsNotSaidToBeNoMember() {
+        at(1).metadata("orders");
+        Connection first = at(3).join("billing", "m1");
+        stable("billing", "m1");
+        first.close();
+        at(3).join("billing", "m2");
+        stable("billing", "m2");
+
+        assertThat(names()).containsExactly(ID, SECOND);
+        assertThat(Findings.of(projector.snapshot()).about(new Subject.OfClient(ID)).toString())
+                .doesNotContain("is not a member");
     }
 }

@@ -243,10 +243,10 @@ final class NodesTest extends EventsByHand {
         emit(new Event.NodeStarted(4, now, false, true, 0, 9_194, ""));
         emit(new Event.NodeStarted(5, now, true, false, 9_095, 0, ""));
         kill(1);
-        assertThat(projector.snapshot().diagnostics().quorum().hasNoMajority()).isFalse();
+        assertThat(Majority.of(projector.snapshot()).isLost()).isFalse();
 
         kill(2);
-        assertThat(projector.snapshot().diagnostics().quorum().hasNoMajority()).isTrue();
+        assertThat(Majority.of(projector.snapshot()).isLost()).isTrue();
     }
 
     @Test
@@ -344,7 +344,7 @@ final class NodesTest extends EventsByHand {
         assertThat(projector.snapshot().diagnostics().quorum().voters())
                 .extracting(QuorumStatus.Member::node)
                 .isEqualTo(ALL);
-        assertThat(QuorumStatus.EMPTY.hasNoMajority()).isFalse();
+        assertThat(Majority.of(Snapshot.EMPTY).isLost()).isFalse();
     }
 
     @Test

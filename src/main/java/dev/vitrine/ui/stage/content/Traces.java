@@ -3,12 +3,12 @@ package dev.vitrine.ui.stage.content;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Sign;
-import dev.vitrine.projection.snapshot.ChangeEffect;
-import dev.vitrine.projection.snapshot.ClusterChange;
 import dev.vitrine.projection.snapshot.GroupHistory;
 import dev.vitrine.projection.snapshot.GroupHistory.Hold;
+import dev.vitrine.projection.snapshot.PartitionPast;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -33,14 +33,10 @@ public final class Traces {
     Traces(Snapshot snapshot, long nowMs, boolean isOn) {
         this.nowMs = nowMs;
         this.isOn = isOn;
-        for (ClusterChange change : snapshot.diagnostics().changes().reversed()) {
-            if (!isFresh(change.atMs())) {
-                break;
-            }
-            if (change.effect() instanceof ChangeEffect.PartitionMoved(var before, var now, var _)
-                    && before.leader() != now.leader()) {
-                formerLeaders.putIfAbsent(
-                        new TopicPartition(now.topic(), now.partition()), before.leader());
+        for (PartitionView partition : snapshot.partitions()) {
+            PartitionPast.Election last = partition.past().election();
+            if (last != null && isFresh(last.atMs()) && last.before() != partition.leader()) {
+                formerLeaders.put(partition.id(), last.before());
             }
         }
     }

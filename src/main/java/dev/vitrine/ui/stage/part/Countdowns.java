@@ -50,19 +50,14 @@ public record Countdowns(StageContent content) {
     }
 
     public Optional<Countdown> of(StageClient client) {
-        Timeout timeout = obstacles().timeouts().members().get(client.name());
-        if (client.group() != null && client.member() != null) {
-            timeout =
-                    new MemberSession(content.snapshot(), client.group(), client.member())
-                            .timeout()
-                            .orElse(timeout);
-        }
-        // Another program may have taken the place of a static member.
-        if (timeout == null || (!timeout.hasRunOut() && client.member() == null)) {
-            return Optional.empty();
-        }
+        Optional<Timeout> timeout =
+                client.group() == null || client.member() == null
+                        ? MemberSession.expired(content.snapshot(), client.name())
+                        : new MemberSession(content.snapshot(), client.group(), client.member())
+                                .anyTimeout();
         List<Subject> about = List.of(new Subject.OfClient(client.name()));
-        return shown("client-" + client.name(), timeout, about, Term.HEARTBEAT);
+        return timeout.flatMap(
+                each -> shown("client-" + client.name(), each, about, Term.HEARTBEAT));
     }
 
     /// A broker without a heartbeat has that countdown, also if it does not copy either.

@@ -2,6 +2,7 @@ package dev.vitrine.ui.view.quorum;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.projection.snapshot.Majority;
 import dev.vitrine.projection.snapshot.QuorumStatus;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
@@ -55,10 +56,9 @@ public final class QuorumView implements View {
     }
 
     private static String state(Snapshot snapshot) {
-        QuorumStatus quorum = snapshot.diagnostics().quorum();
-        int voters = quorum.voters().size();
-        if (quorum.hasNoMajority()) {
-            return say("no quorum: %s of %s voters running", quorum.votersUp(), voters);
+        Majority majority = Majority.of(snapshot);
+        if (majority.isLost()) {
+            return say("no quorum: %s of %s voters running", majority.running(), majority.all());
         }
         if (snapshot.controller().isKnown()) {
             NodeView node = snapshot.node(snapshot.controller().node());
@@ -105,7 +105,8 @@ public final class QuorumView implements View {
     private static void header(TextCanvas canvas, QuorumStatus quorum) {
         Snapshot snapshot = canvas.input.snapshot();
         double y = HEAD / 2 + 2;
-        boolean well = snapshot.controller().isKnown() && !quorum.hasNoMajority();
+        boolean isLost = Majority.of(snapshot).isLost();
+        boolean well = snapshot.controller().isKnown() && !isLost;
         String state = state(snapshot);
         Ink ink = well ? Ink.TEXT : Ink.DANGER_TEXT;
         double right =
@@ -115,7 +116,7 @@ public final class QuorumView implements View {
                 "quorum-state",
                 DrawnElement.Role.NOTE,
                 state,
-                quorum.hasNoMajority() ? "NO_QUORUM" : well ? "WELL" : "ELECTION",
+                isLost ? "NO_QUORUM" : well ? "WELL" : "ELECTION",
                 say(
                         "%s\n"
                             + "A record is committed when a majority of the voters has it. Electing"
