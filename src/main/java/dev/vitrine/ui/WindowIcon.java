@@ -25,8 +25,8 @@ final class WindowIcon {
         Palette palette = Theme.DARK.palette();
         WritableImage image = new WritableImage(size, size);
         PixelWriter pixels = image.getPixelWriter();
-        Color frame = palette.color(Ink.ACCENT);
-        Color glass = palette.color(Ink.PANEL);
+        Color frame = Theme.fx(palette.color(Ink.ACCENT));
+        Color glass = Theme.fx(palette.color(Ink.PANEL));
         double edge = size / 9.0;
         for (int y = 0; y < size; y++) {
             for (int x = 0; x < size; x++) {

@@ -206,7 +206,7 @@ final class ComposeFile {
         try {
             String parsed = BrokerSettings.of(name).parse(value);
             return !name.equals(BrokerSettings.AUTHORIZER_CLASS_NAME.name())
-                    || LoginOptions.isKnownAuthorizer(parsed);
+                    || Authorizers.isKnown(parsed);
         } catch (IllegalArgumentException e) {
             return false;
         }

@@ -34,14 +34,6 @@ public final class LoginOptions {
     private static final int SASL_PORT = 19_192;
     private static final String ANONYMOUS = "User:ANONYMOUS";
 
-    /// Those of the time of ZooKeeper, and Confluent's. They decide by the same ACLs as the
-    /// standard one.
-    private static final Set<String> OTHER_AUTHORIZERS =
-            Set.of(
-                    "kafka.security.auth.SimpleAclAuthorizer",
-                    "kafka.security.authorizer.AclAuthorizer",
-                    "io.confluent.kafka.security.authorizer.ConfluentServerAuthorizer");
-
     @Option(
             names = "--sasl",
             paramLabel = "P",
@@ -179,14 +171,10 @@ public final class LoginOptions {
         return passwords;
     }
 
-    static boolean isKnownAuthorizer(String name) {
-        return name.equals(BrokerSettings.STANDARD_AUTHORIZER) || OTHER_AUTHORIZERS.contains(name);
-    }
-
     /// Adds what `--acls` stands for, and replaces an authorizer that Kafka 4.4 does not have.
     void addSettings(Map<String, String> settings, Consumer<String> warn) {
         String named = settings.getOrDefault(BrokerSettings.AUTHORIZER_CLASS_NAME.name(), "");
-        if (OTHER_AUTHORIZERS.contains(named)) {
+        if (Authorizers.isReplaced(named)) {
             settings.put(
                     BrokerSettings.AUTHORIZER_CLASS_NAME.name(),
                     BrokerSettings.STANDARD_AUTHORIZER);

@@ -3,6 +3,7 @@ package dev.vitrine.ui.draw;
 import dev.vitrine.ui.draw.DrawingCanvas.Look;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Palette;
+import dev.vitrine.ui.theme.Theme;
 
 import javafx.scene.canvas.Canvas;
 import javafx.scene.canvas.GraphicsContext;
@@ -56,7 +57,7 @@ final class CanvasTile {
             g.rect(part.x(), part.y(), part.width(), part.height());
             g.clip();
         }
-        g.setFill(palette.color(ground));
+        g.setFill(Theme.fx(palette.color(ground)));
         g.fillRect(part.x(), part.y(), part.width(), part.height());
         g.scale(look.resolution(), look.resolution());
         g.translate(0, -look.scrollY());
@@ -68,7 +69,7 @@ final class CanvasTile {
         g.translate(0, look.scrollY());
         if (drawing.height() > look.height()) {
             double share = look.height() / drawing.height();
-            g.setFill(palette.color(Ink.FAINT));
+            g.setFill(Theme.fx(palette.color(Ink.FAINT)));
             g.fillRoundRect(
                     look.width() - SCROLL_BAR - 2,
                     look.scrollY() * share,

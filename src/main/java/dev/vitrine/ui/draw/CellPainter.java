@@ -1,6 +1,7 @@
 package dev.vitrine.ui.draw;
 
 import dev.vitrine.ui.theme.Palette;
+import dev.vitrine.ui.theme.Theme;
 
 import javafx.scene.canvas.GraphicsContext;
 import javafx.scene.paint.Color;
@@ -47,8 +48,8 @@ final class CellPainter {
     }
 
     private void paint(Shape.Cells cells, int from, int to) {
-        Color color = palette.color(cells.tint());
-        Color ground = palette.color(cells.on());
+        Color color = Theme.fx(palette.color(cells.tint()));
+        Color ground = Theme.fx(palette.color(cells.on()));
         switch (cells.look()) {
             case SOLID -> fill(cells, from, to, color);
             case HATCHED -> {

@@ -1,5 +1,7 @@
 package dev.vitrine.ui.draw;
 
+import dev.vitrine.ui.theme.Typeface;
+
 import javafx.scene.text.Text;
 
 import java.util.EnumMap;
@@ -45,7 +47,7 @@ public final class FontMeasure implements TextMeasure {
     }
 
     private double measured(String line, TextStyle style) {
-        text.setFont(style.typeface().at(style.size()));
+        text.setFont(Typeface.of(style));
         text.setText(line);
         return text.getLayoutBounds().getWidth();
     }

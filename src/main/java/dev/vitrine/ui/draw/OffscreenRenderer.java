@@ -34,7 +34,7 @@ public final class OffscreenRenderer {
         view.selectionProperty().set(selection);
         root = new StackPane(view);
         Scene scene = new Scene(root, width, height);
-        scene.setFill(theme.palette().color(Ink.STAGE));
+        scene.setFill(Theme.fx(theme.palette().color(Ink.STAGE)));
         view.resize(width, height);
         root.applyCss();
         root.layout();

@@ -2,7 +2,9 @@ package dev.vitrine.ui.draw;
 
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Palette;
+import dev.vitrine.ui.theme.Theme;
 import dev.vitrine.ui.theme.Tint;
+import dev.vitrine.ui.theme.Typeface;
 
 import javafx.geometry.VPos;
 import javafx.scene.canvas.GraphicsContext;
@@ -75,13 +77,13 @@ final class Painter {
         Tint fill = plate.fill();
         if (box.inset(plate.radius() + plate.edgeWidth()).contains(area)) {
             if (fill != null) {
-                g.setFill(palette.color(fill));
+                g.setFill(Theme.fx(palette.color(fill)));
                 g.fillRect(area.x(), area.y(), area.width(), area.height());
             }
             return;
         }
         if (fill != null) {
-            g.setFill(palette.color(fill));
+            g.setFill(Theme.fx(palette.color(fill)));
             g.fillRoundRect(box.x(), box.y(), box.width(), box.height(), arc, arc);
         }
         Tint edge = plate.edge();
@@ -100,8 +102,8 @@ final class Painter {
 
     private void label(Shape.Label label) {
         TextStyle style = label.style();
-        g.setFill(palette.color(label.tint()));
-        g.setFont(style.typeface().at(style.size()));
+        g.setFill(Theme.fx(palette.color(label.tint())));
+        g.setFont(Typeface.of(style));
         double y = Math.round(label.box().centreY() + style.baselineBelowCentre());
         double x = Math.round(label.box().x());
         String text = label.text();
@@ -154,7 +156,7 @@ final class Painter {
     }
 
     private void circle(double x, double y, double radius, Tint tint) {
-        g.setFill(palette.color(tint));
+        g.setFill(Theme.fx(palette.color(tint)));
         g.fillOval(x - radius, y - radius, 2 * radius, 2 * radius);
     }
 
@@ -166,7 +168,7 @@ final class Painter {
     }
 
     private void bars(Shape.Bars bars) {
-        g.setFill(palette.color(bars.tint()));
+        g.setFill(Theme.fx(palette.color(bars.tint())));
         Box box = bars.box();
         double pitch = box.width() / bars.heights().size();
         double x = box.x();
@@ -180,11 +182,11 @@ final class Painter {
     }
 
     private void icon(Shape.Icon icon) {
-        Icons.draw(g, icon, palette.color(icon.tint()));
+        Icons.draw(g, icon, Theme.fx(palette.color(icon.tint())));
     }
 
     private void pen(Tint tint, double width, Shape.Dash dash) {
-        g.setStroke(palette.color(tint));
+        g.setStroke(Theme.fx(palette.color(tint)));
         g.setLineWidth(width);
         switch (dash) {
             case SOLID -> {

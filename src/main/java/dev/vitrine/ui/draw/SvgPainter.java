@@ -3,7 +3,6 @@ package dev.vitrine.ui.draw;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Palette;
 import dev.vitrine.ui.theme.Tint;
-import dev.vitrine.ui.theme.Typeface;
 
 import java.util.function.Function;
 
@@ -161,15 +160,14 @@ public final class SvgPainter {
                                 Math.round(label.box().centreY() + style.baselineBelowCentre())))
                 .attribute("font-family", family)
                 .attribute("font-size", number(style.size()))
-                .attribute("font-weight", weight(style.typeface()))
+                .attribute("font-weight", weight(style.face()))
                 .attribute("textLength", number(label.box().width()))
                 .fill(label.tint());
         svg.append('>').append(escaped(label.text())).append("</text>\n");
     }
 
-    private static String weight(Typeface typeface) {
+    private static String weight(TextStyle.Face typeface) {
         return switch (typeface) {
-            case BOLD, MONO_BOLD -> "700";
             case SEMIBOLD -> "600";
             case MEDIUM -> "500";
             case REGULAR, MONO -> "400";
@@ -207,7 +205,7 @@ public final class SvgPainter {
                         .attribute("y", number(y + 5))
                         .attribute("text-anchor", "middle")
                         .attribute("font-family", "Inter, sans-serif")
-                        .attribute("font-weight", weight(Typeface.SEMIBOLD))
+                        .attribute("font-weight", weight(TextStyle.Face.SEMIBOLD))
                         .attribute("font-size", number(RESTART_SIZE))
                         .fill(tint);
                 svg.append(">↻</text>\n");

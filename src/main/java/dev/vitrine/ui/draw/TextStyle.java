@@ -1,35 +1,33 @@
 package dev.vitrine.ui.draw;
 
-import dev.vitrine.ui.theme.Typeface;
-
 /// The sizes of type on the stage, in pixels at 100 %. None is below 11.
 public enum TextStyle {
-    DISPLAY(Typeface.SEMIBOLD, 18),
-    HEADING(Typeface.SEMIBOLD, 16),
-    TITLE(Typeface.SEMIBOLD, 14),
-    NAME(Typeface.SEMIBOLD, 13),
-    BODY(Typeface.REGULAR, 12),
-    SMALL(Typeface.REGULAR, 11),
-    SMALL_STRONG(Typeface.SEMIBOLD, 11),
-    STRONG(Typeface.SEMIBOLD, 12),
-    CHIP(Typeface.MEDIUM, 11),
+    DISPLAY(Face.SEMIBOLD, 18),
+    HEADING(Face.SEMIBOLD, 16),
+    TITLE(Face.SEMIBOLD, 14),
+    NAME(Face.SEMIBOLD, 13),
+    BODY(Face.REGULAR, 12),
+    SMALL(Face.REGULAR, 11),
+    SMALL_STRONG(Face.SEMIBOLD, 11),
+    STRONG(Face.SEMIBOLD, 12),
+    CHIP(Face.MEDIUM, 11),
     /// A letter of JetBrains Mono is 0.6 times as wide as its size: here exactly eight pixels.
-    MONO_LARGE(Typeface.MONO, 40.0 / 3),
+    MONO_LARGE(Face.MONO, 40.0 / 3),
     /// Seven pixels wide.
-    MONO(Typeface.MONO, 35.0 / 3);
+    MONO(Face.MONO, 35.0 / 3);
 
     private static final double CAP_HEIGHT = 0.727;
 
-    private final Typeface typeface;
+    private final Face face;
     private final double size;
 
-    TextStyle(Typeface typeface, double size) {
-        this.typeface = typeface;
+    TextStyle(Face face, double size) {
+        this.face = face;
         this.size = size;
     }
 
-    public Typeface typeface() {
-        return typeface;
+    public Face face() {
+        return face;
     }
 
     public double size() {
@@ -37,7 +35,7 @@ public enum TextStyle {
     }
 
     public boolean isMono() {
-        return typeface == Typeface.MONO || typeface == Typeface.MONO_BOLD;
+        return face == Face.MONO;
     }
 
     /// From the optical centre of a line, that of its capitals, down to its baseline.
@@ -48,5 +46,13 @@ public enum TextStyle {
     /// The height that a line's letters take, ascenders and descenders included.
     public double height() {
         return Math.ceil(size * 1.15);
+    }
+
+    /// The fonts of a picture.
+    public enum Face {
+        REGULAR,
+        MEDIUM,
+        SEMIBOLD,
+        MONO
     }
 }

@@ -16,7 +16,6 @@ import dev.vitrine.projection.snapshot.Snapshot.MemberView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.Severity;
 import dev.vitrine.ui.draw.NumberFormats;
-import dev.vitrine.ui.model.Inspection.Detail;
 import dev.vitrine.ui.model.Inspection.Table;
 
 import org.jspecify.annotations.Nullable;

@@ -5,7 +5,6 @@ import static dev.vitrine.text.Texts.say;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.fault.NodeFaults;
 import dev.vitrine.projection.snapshot.Snapshot.Severity;
-import dev.vitrine.ui.model.Inspection.Detail;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -10,7 +10,6 @@ import dev.vitrine.projection.snapshot.FrameTraffic.Held;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.Severity;
 import dev.vitrine.ui.draw.NumberFormats;
-import dev.vitrine.ui.model.Inspection.Detail;
 
 import org.jspecify.annotations.Nullable;
 

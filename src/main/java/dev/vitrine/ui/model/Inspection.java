@@ -1,7 +1,6 @@
 package dev.vitrine.ui.model;
 
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
-import dev.vitrine.projection.snapshot.Snapshot.Severity;
 import dev.vitrine.projection.snapshot.Subject;
 
 import org.jspecify.annotations.Nullable;
@@ -45,21 +44,6 @@ public record Inspection(
 
     /// Maximum rows of a table. The others are only counted.
     public static final int ROWS_MAX = 24;
-
-    /// A name with a value.
-    ///
-    /// @param value the main value
-    /// @param more text beside it; may be empty
-    /// @param severity of `more`
-    public record Detail(String name, String value, String more, Severity severity) {
-        static Detail of(String name, String value) {
-            return new Detail(name, value, "", Severity.PLAIN);
-        }
-
-        static Detail of(String name, String value, String more) {
-            return new Detail(name, value, more, Severity.PLAIN);
-        }
-    }
 
     /// @param columns names; those that start with `#` have numbers and are aligned to the right
     /// @param rows one cell per column, at most [#ROWS_MAX] rows

@@ -7,7 +7,6 @@ import dev.vitrine.projection.snapshot.OutsideClient;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.TransactionView;
-import dev.vitrine.ui.model.Inspection.Detail;
 
 import java.util.ArrayList;
 import java.util.List;

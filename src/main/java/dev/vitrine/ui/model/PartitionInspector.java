@@ -11,7 +11,6 @@ import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.Range;
 import dev.vitrine.projection.snapshot.Snapshot.Severity;
 import dev.vitrine.ui.draw.NumberFormats;
-import dev.vitrine.ui.model.Inspection.Detail;
 
 import org.jspecify.annotations.Nullable;
 

@@ -9,7 +9,6 @@ import dev.vitrine.projection.snapshot.Rights;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.Severity;
 import dev.vitrine.projection.snapshot.Subject;
-import dev.vitrine.ui.model.Inspection.Detail;
 import dev.vitrine.ui.model.Inspection.Table;
 
 import org.jspecify.annotations.Nullable;

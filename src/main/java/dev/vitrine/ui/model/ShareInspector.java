@@ -6,7 +6,6 @@ import dev.vitrine.projection.snapshot.ShareSpan;
 import dev.vitrine.projection.snapshot.SharedPartition;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.ui.draw.NumberFormats;
-import dev.vitrine.ui.model.Inspection.Detail;
 import dev.vitrine.ui.model.Inspection.Table;
 
 import java.util.ArrayList;

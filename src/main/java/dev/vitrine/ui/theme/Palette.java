@@ -1,7 +1,5 @@
 package dev.vitrine.ui.theme;
 
-import javafx.scene.paint.Color;
-
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
@@ -13,10 +11,10 @@ public final class Palette {
     private static final Pattern LOOKED_UP =
             Pattern.compile("(-v-[a-z0-9-]+)\\s*:\\s*(#[0-9a-fA-F]{6})\\s*;");
 
-    private final Map<Ink, Color> colors = new EnumMap<>(Ink.class);
+    private final Map<Ink, Rgb> colors = new EnumMap<>(Ink.class);
     private final double paleShare;
 
-    private Palette(Map<Ink, Color> colors, double paleShare) {
+    private Palette(Map<Ink, Rgb> colors, double paleShare) {
         this.colors.putAll(colors);
         this.paleShare = paleShare;
     }
@@ -26,14 +24,14 @@ public final class Palette {
     /// @param paleShare how much of its hue a follower's cell has
     /// @throws IllegalStateException when the sheet lacks an ink
     static Palette read(String styleSheet, double paleShare) {
-        Map<String, Color> found = new java.util.TreeMap<>();
+        Map<String, Rgb> found = new java.util.TreeMap<>();
         Matcher matcher = LOOKED_UP.matcher(styleSheet);
         while (matcher.find()) {
-            found.put(matcher.group(1), Color.web(matcher.group(2)));
+            found.put(matcher.group(1), Rgb.parse(matcher.group(2)));
         }
-        Map<Ink, Color> colors = new EnumMap<>(Ink.class);
+        Map<Ink, Rgb> colors = new EnumMap<>(Ink.class);
         for (Ink ink : Ink.values()) {
-            Color color = found.get(ink.cssName());
+            Rgb color = found.get(ink.cssName());
             if (color == null) {
                 throw new IllegalStateException("the style sheet has no " + ink.cssName());
             }
@@ -42,30 +40,30 @@ public final class Palette {
         return new Palette(colors, paleShare);
     }
 
-    public Color color(Ink ink) {
-        Color color = colors.get(ink);
+    public Rgb color(Ink ink) {
+        Rgb color = colors.get(ink);
         if (color == null) {
             throw new IllegalStateException("no " + ink);
         }
         return color;
     }
 
-    public Color color(Tint tint) {
+    public Rgb color(Tint tint) {
         Tint base = tint.base();
         return base == null
                 ? color(tint.ink())
-                : color(base).interpolate(color(tint.ink()), tint.share());
+                : color(base).towards(color(tint.ink()), tint.share());
     }
 
     /// A colour as CSS has it: `#2563eb`.
     public String hex(Tint tint) {
-        Color color = color(tint);
+        Rgb color = color(tint);
         return String.format(
                 Locale.ROOT,
                 "#%02x%02x%02x",
-                Math.round(color.getRed() * 255),
-                Math.round(color.getGreen() * 255),
-                Math.round(color.getBlue() * 255));
+                Math.round(color.red() * 255.0),
+                Math.round(color.green() * 255.0),
+                Math.round(color.blue() * 255.0));
     }
 
     /// The tint that a drawing has with this palette, where it has `tint` with another one.
@@ -86,23 +84,23 @@ public final class Palette {
 
     /// The letter ink that is more readable on a fill.
     public Ink letterOn(Tint fill) {
-        Color color = color(fill);
+        Rgb color = color(fill);
         return contrast(color(Ink.DARK_LETTER), color) >= contrast(color(Ink.LIGHT_LETTER), color)
                 ? Ink.DARK_LETTER
                 : Ink.LIGHT_LETTER;
     }
 
     /// The contrast of two colours by WCAG 2.2, 1 to 21.
-    public static double contrast(Color one, Color other) {
+    public static double contrast(Rgb one, Rgb other) {
         double a = luminance(one);
         double b = luminance(other);
         return (Math.max(a, b) + 0.05) / (Math.min(a, b) + 0.05);
     }
 
-    private static double luminance(Color color) {
-        return 0.2126 * linear(color.getRed())
-                + 0.7152 * linear(color.getGreen())
-                + 0.0722 * linear(color.getBlue());
+    private static double luminance(Rgb color) {
+        return 0.2126 * linear(color.red())
+                + 0.7152 * linear(color.green())
+                + 0.0722 * linear(color.blue());
     }
 
     private static double linear(double channel) {

@@ -5,6 +5,7 @@ import atlantafx.base.theme.PrimerLight;
 
 import javafx.application.Application;
 import javafx.scene.Scene;
+import javafx.scene.paint.Color;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -53,7 +54,7 @@ public enum Theme {
     public void paint(Scene scene) {
         scene.getStylesheets()
                 .setAll(url(sheet).toExternalForm(), url(COMMON_SHEET).toExternalForm());
-        scene.setFill(palette.color(Ink.STAGE));
+        scene.setFill(fx(palette.color(Ink.STAGE)));
     }
 
     static URL url(String resource) {
@@ -70,5 +71,10 @@ public enum Theme {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /// A colour of a palette, for JavaFX.
+    public static Color fx(Rgb color) {
+        return Color.color(color.red(), color.green(), color.blue());
     }
 }

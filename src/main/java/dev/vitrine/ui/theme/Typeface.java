@@ -1,5 +1,7 @@
 package dev.vitrine.ui.theme;
 
+import dev.vitrine.ui.draw.TextStyle;
+
 import javafx.scene.text.Font;
 
 import java.io.IOException;
@@ -41,5 +43,16 @@ public enum Typeface {
 
     public Font at(double size) {
         return new Font(fontName, size);
+    }
+
+    public static Font of(TextStyle style) {
+        Typeface typeface =
+                switch (style.face()) {
+                    case REGULAR -> REGULAR;
+                    case MEDIUM -> MEDIUM;
+                    case SEMIBOLD -> SEMIBOLD;
+                    case MONO -> MONO;
+                };
+        return typeface.at(style.size());
     }
 }

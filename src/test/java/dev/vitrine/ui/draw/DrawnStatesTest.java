@@ -49,7 +49,7 @@ class DrawnStatesTest {
         return Fx.on(() -> {
             Canvas canvas = new Canvas(CELL + 4, CELL + 4);
             var g = canvas.getGraphicsContext2D();
-            g.setFill(theme.palette().color(Ink.CARD));
+            g.setFill(Theme.fx(theme.palette().color(Ink.CARD)));
             g.fillRect(0, 0, CELL + 4, CELL + 4);
             Shape.Cells cells =
                     new Shape.Cells(

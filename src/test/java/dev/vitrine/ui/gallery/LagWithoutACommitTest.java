@@ -16,7 +16,7 @@ import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.FontMeasure;
 import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.draw.Shape;
-import dev.vitrine.ui.model.Inspection.Detail;
+import dev.vitrine.ui.model.Detail;
 import dev.vitrine.ui.model.WindowModel;
 import dev.vitrine.ui.stage.StageLayout;
 import dev.vitrine.ui.theme.Theme;

@@ -3,7 +3,6 @@ package dev.vitrine.ui.model;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.gallery.Exhibit;
 import dev.vitrine.ui.gallery.Exhibits;
-import dev.vitrine.ui.model.Inspection.Detail;
 
 import org.jspecify.annotations.Nullable;
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vitrine.event.Event;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.projection.Projector;
-import dev.vitrine.ui.model.Inspection.Detail;
 
 import org.junit.jupiter.api.Test;
 

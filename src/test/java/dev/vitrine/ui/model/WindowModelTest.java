@@ -224,7 +224,7 @@ final class WindowModelTest {
 
         Inspection topic = Canned.inspection(model, new Subject.OfTopic("t"));
         assertThat(topic.details())
-                .extracting(Inspection.Detail::name)
+                .extracting(Detail::name)
                 .containsExactly("Partitions", "a", "b", "c", "d", "e", "f", "g", "h");
     }
 

@@ -49,7 +49,8 @@ final class ActivityPanelTest {
                     panel.layout();
                     return (Label) panel.lookup(".v-story-mark");
                 });
-        assertThat(sign.getTextFill()).isEqualTo(Theme.DARK.palette().color(Ink.GOOD_TEXT));
+        assertThat(sign.getTextFill())
+                .isEqualTo(Theme.fx(Theme.DARK.palette().color(Ink.GOOD_TEXT)));
     }
 
     @Test

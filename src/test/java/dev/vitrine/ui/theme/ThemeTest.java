@@ -82,8 +82,8 @@ class ThemeTest {
         for (double[][] sight : SIGHTS) {
             for (int a = 0; a < Ink.HUES; a++) {
                 for (int b = a + 1; b < Ink.HUES; b++) {
-                    double[] one = lab(seen(theme.palette().color(Ink.hue(a)), sight));
-                    double[] other = lab(seen(theme.palette().color(Ink.hue(b)), sight));
+                    double[] one = lab(seen(Theme.fx(theme.palette().color(Ink.hue(a))), sight));
+                    double[] other = lab(seen(Theme.fx(theme.palette().color(Ink.hue(b))), sight));
                     assertThat(
                                     Math.hypot(
                                             Math.hypot(one[0] - other[0], one[1] - other[1]),

@@ -10,7 +10,6 @@ import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.draw.TextStyle;
-import dev.vitrine.ui.model.Forms;
 import dev.vitrine.ui.stage.content.ClientColours;
 import dev.vitrine.ui.stage.content.Membership;
 import dev.vitrine.ui.stage.content.StageClient;
@@ -19,6 +18,8 @@ import dev.vitrine.ui.stage.content.StageOptions;
 import dev.vitrine.ui.stage.part.CardNote;
 import dev.vitrine.ui.stage.part.CardPart;
 import dev.vitrine.ui.theme.Ink;
+
+import org.apache.kafka.clients.producer.ProducerConfig;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -56,12 +57,12 @@ record NameTag(DrawingBuilder drawing, StageContent content, StageClient client,
     }
 
     private static String transactionalId(ClientView view) {
-        return view.settings().getOrDefault(Forms.TRANSACTIONAL_ID, "");
+        return view.settings().getOrDefault(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "");
     }
 
     /// The epoch matters once there is a second producer with the same id.
     private List<CardPart> ofProducer(ClientView view, String id) {
-        List<CardPart> lines = setting(Forms.TRANSACTIONAL_ID, id);
+        List<CardPart> lines = setting(ProducerConfig.TRANSACTIONAL_ID_CONFIG, id);
         List<Integer> epochs =
                 content.left().stream()
                         .filter(each -> transactionalId(each).equals(id))

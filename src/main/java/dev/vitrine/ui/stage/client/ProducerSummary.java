@@ -11,7 +11,6 @@ import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.Produced;
 import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.TextStyle;
-import dev.vitrine.ui.model.Forms;
 import dev.vitrine.ui.stage.content.BatchSigns;
 import dev.vitrine.ui.stage.content.ClientColours;
 import dev.vitrine.ui.stage.content.Durations;
@@ -23,6 +22,8 @@ import dev.vitrine.ui.stage.part.CardPart;
 import dev.vitrine.ui.stage.part.ClientDetail;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.workload.BatchSettings;
+
+import org.apache.kafka.clients.producer.ProducerConfig;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -120,7 +121,7 @@ record ProducerSummary(
 
     /// The tag takes the place of the line on acks, which are always `all` in a transaction.
     private boolean hasNameTag() {
-        return producer.settings().containsKey(Forms.TRANSACTIONAL_ID)
+        return producer.settings().containsKey(ProducerConfig.TRANSACTIONAL_ID_CONFIG)
                 && content.options().explains(Term.TRANSACTION);
     }
 

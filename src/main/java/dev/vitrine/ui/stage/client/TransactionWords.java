@@ -10,12 +10,15 @@ import dev.vitrine.projection.snapshot.TransactionView;
 import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.draw.TextStyle;
-import dev.vitrine.ui.model.Forms;
 import dev.vitrine.ui.stage.content.StageContent;
 import dev.vitrine.ui.stage.part.CardBadge;
 import dev.vitrine.ui.stage.part.CardNote;
 import dev.vitrine.ui.stage.part.CardPart;
 import dev.vitrine.ui.theme.Ink;
+
+import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.producer.ProducerConfig;
+import org.apache.kafka.common.IsolationLevel;
 
 import java.util.List;
 
@@ -28,7 +31,7 @@ record TransactionWords(
     /// Nothing for a producer that a newer one has replaced: the transactions are no longer its
     /// own.
     List<CardPart> ofProducer() {
-        String id = client.settings().get(Forms.TRANSACTIONAL_ID);
+        String id = client.settings().get(ProducerConfig.TRANSACTIONAL_ID_CONFIG);
         for (TransactionView each : content.snapshot().transactions()) {
             if (each.transactionalId().equals(id)
                     && each.producerEpoch() == client.run().producerEpoch()
@@ -57,7 +60,7 @@ record TransactionWords(
 
     /// For a consumer that was told which to read, and while the step is about that.
     List<CardPart> ofConsumer(Ink ink) {
-        String level = client.settings().get(Forms.ISOLATION);
+        String level = client.settings().get(ConsumerConfig.ISOLATION_LEVEL_CONFIG);
         boolean isDefaultWanted =
                 client.inApp()
                         && (content.implies(Sign.ISOLATION)
@@ -70,7 +73,7 @@ record TransactionWords(
             return List.of();
         }
         String text =
-                Forms.ISOLATIONS.getLast().equals(level)
+                IsolationLevel.READ_COMMITTED.toString().equals(level)
                         ? say("reads only committed")
                         : say("reads everything");
         List<CardPart> lines =

@@ -7,11 +7,12 @@ import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.SignMeaning;
-import dev.vitrine.ui.model.Forms;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.workload.ConsumerPlan.Commit;
 import dev.vitrine.workload.ledger.GroupPosition.Read;
 
+import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.common.IsolationLevel;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
@@ -39,7 +40,7 @@ public record Reader(
         long passed,
         long knownFrom,
         ClientColours.Colour colour) {
-    private static final String READ_COMMITTED = Forms.ISOLATIONS.getLast();
+    private static final String READ_COMMITTED = IsolationLevel.READ_COMMITTED.toString();
 
     /// Whether an open transaction stops the consumers with `read_committed`.
     public static boolean isHeldBack(@Nullable ReplicaView log) {
@@ -48,7 +49,7 @@ public record Reader(
 
     /// Whether its consumers read with `read_committed`.
     public boolean skipsAborted() {
-        return has(clients, Forms.ISOLATION, READ_COMMITTED);
+        return has(clients, ConsumerConfig.ISOLATION_LEVEL_CONFIG, READ_COMMITTED);
     }
 
     /// Whether its consumers commit records before they process them.
