@@ -27,6 +27,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.List;
 import java.util.Map;
@@ -168,11 +170,12 @@ final class ArchitectureTest {
         check(none("dev.vitrine.sim..", reason, "dev.vitrine.live.."));
     }
 
-    @Test
-    void windowDoesNotUseTheEngine() {
+    @ParameterizedTest
+    @ValueSource(strings = {"dev.vitrine.ui..", "dev.vitrine.picture.."})
+    void windowDoesNotUseTheEngine(String part) {
         check(
                 none(
-                        "dev.vitrine.ui..",
+                        part,
                         "it draws snapshots folded from events; a picture with a second source"
                                 + " could disagree with the first",
                         "dev.vitrine.broker..",
@@ -220,21 +223,13 @@ final class ArchitectureTest {
     }
 
     @Test
-    void topicsAndProgramsAreDrawnWithoutAWindow() {
-        check(none("dev.vitrine.ui.flow..", "it only computes shapes", "javafx.."));
-        check(none("dev.vitrine.ui.sides..", "it only computes shapes", "javafx.."));
-    }
-
-    @Test
-    void logIsDrawnWithoutAWindow() {
-        String reason = "the stage and the views share it, and it only computes shapes";
+    void pictureNeedsNoWindow() {
         check(
                 none(
-                        "dev.vitrine.ui.log..",
-                        reason,
+                        "dev.vitrine.picture..",
+                        "it only computes shapes",
                         "javafx..",
-                        "dev.vitrine.ui.stage..",
-                        "dev.vitrine.ui.view.."));
+                        "dev.vitrine.ui.."));
     }
 
     @Test

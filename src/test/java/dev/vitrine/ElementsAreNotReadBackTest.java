@@ -2,7 +2,7 @@ package dev.vitrine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.picture.shapes.DrawnElement;
 
 import org.junit.jupiter.api.Test;
 

@@ -41,7 +41,7 @@ final class TextsAreNotReadBackTest {
                     "split");
 
     private static final List<String> PACKAGES =
-            List.of("projection", "ui/view", "ui/stage", "ui/log", "ui/model", "player");
+            List.of("projection", "ui/view", "picture", "ui/model", "player");
 
     /// By class: what it reads.
     private static final Map<String, String> ALLOWED =
@@ -75,54 +75,56 @@ final class TextsAreNotReadBackTest {
                     Map.entry("ui.model.ClusterStatus", "the bootstrap addresses"),
                     Map.entry("ui.model.ConfigWarnings", "the value of cleanup.policy"),
                     Map.entry("ui.model.DiagnosisCount", "the name of an MBean"),
-                    Map.entry("ui.stage.row.StageLogs", "the value of cleanup.policy"),
+                    Map.entry("picture.signs.marks.StageLogs", "the value of cleanup.policy"),
                     Map.entry("projection.refusal.KnownCluster", "Kafka's name of a group's type"),
                     Map.entry("projection.snapshot.Denial", "Kafka's names in an ACL"),
                     Map.entry("projection.fold.RightsFold", "Kafka's names in an ACL"),
                     Map.entry("ui.model.RightsInspector", "the wildcard of an ACL"),
-                    Map.entry("ui.stage.content.Outlook", "whether a lesson names a setting"),
+                    Map.entry("picture.scene.Outlook", "whether a lesson names a setting"),
+                    Map.entry("picture.scene.BrokerNeeds", "whether a lesson speaks of replicas"),
+                    Map.entry("picture.motion.MovingShapes", "the numbers in a label, to move it"),
+                    Map.entry("picture.logs.CellNames", "the number at the end of a key"),
+                    Map.entry("picture.signs.rules.ObstacleRule", "words, to shorten them"),
+                    Map.entry("picture.scene.StageContent", "whether a lesson names a setting"),
+                    Map.entry("picture.scene.StepNeeds", "Kafka's names in an ACL"),
                     Map.entry(
-                            "ui.stage.content.BrokerNeeds", "whether a lesson speaks of replicas"),
-                    Map.entry("ui.stage.MovingShapes", "the numbers in a label, to move it"),
-                    Map.entry("ui.log.CellNames", "the number at the end of a key"),
-                    Map.entry("ui.stage.rule.ObstacleRule", "words, to shorten them"),
-                    Map.entry("ui.stage.content.StageContent", "whether a lesson names a setting"),
-                    Map.entry("ui.stage.content.StepNeeds", "Kafka's names in an ACL"),
-                    Map.entry("ui.stage.client.InjectedNote", "the name of an error, to wrap it"),
+                            "picture.frames.clients.InjectedNote",
+                            "the name of an error, to wrap it"),
                     Map.entry("ui.model.Forms", "what a person types"),
                     Map.entry("ui.model.FormSetting", "what a person types"),
-                    Map.entry("ui.model.FrameText", "Kafka's name of an API"),
+                    Map.entry("picture.words.FrameText", "Kafka's name of an API"),
                     Map.entry(
-                            "ui.log.RecordText", "the key and value of a record, to shorten them"),
+                            "picture.logs.RecordText",
+                            "the key and value of a record, to shorten them"),
                     Map.entry("ui.model.Limits", "lines of limits.txt"),
                     Map.entry("ui.model.Naming", "what a person types"),
-                    Map.entry("ui.model.OutsideClientText", "the value of acks"),
+                    Map.entry("picture.words.OutsideClientText", "the value of acks"),
                     Map.entry("ui.model.SettingRows", "what a person searches for"),
                     Map.entry("ui.model.SettingText", "the name of a class in a setting"),
-                    Map.entry("ui.stage.content.Addresses", "the port in bootstrap.servers"),
-                    Map.entry("ui.stage.part.CardPart", "words, to break lines"),
-                    Map.entry("ui.stage.client.ChangedLog", "Kafka's name of an exception"),
-                    Map.entry("ui.stage.client.ClientState", "Kafka's name of an exception"),
+                    Map.entry("picture.scene.Addresses", "the port in bootstrap.servers"),
+                    Map.entry("picture.frames.parts.CardPart", "words, to break lines"),
+                    Map.entry("picture.frames.clients.ChangedLog", "Kafka's name of an exception"),
+                    Map.entry("picture.frames.clients.ClientState", "Kafka's name of an exception"),
                     Map.entry(
-                            "ui.stage.client.ClientSummary",
+                            "picture.frames.clients.ClientSummary",
                             "a producer's rate, to shorten its unit"),
                     Map.entry(
-                            "ui.stage.client.ProducerSummary",
+                            "picture.frames.clients.ProducerSummary",
                             "a producer's rate, to shorten its unit"),
-                    Map.entry("ui.stage.client.AwaitedCopies", "the value of acks"),
+                    Map.entry("picture.frames.clients.AwaitedCopies", "the value of acks"),
                     Map.entry(
-                            "ui.stage.content.PartitionPicks",
+                            "picture.scene.PartitionPicks",
                             "the values of settings that are numbers"),
                     Map.entry(
-                            "ui.stage.row.SizeRuler", "the values of cleanup.policy and of sizes"),
+                            "picture.signs.marks.SizeRuler",
+                            "the values of cleanup.policy and of sizes"),
                     Map.entry(
-                            "ui.stage.content.RecordNoun",
-                            "whether the name of a topic is a plural"),
+                            "picture.scene.RecordNoun", "whether the name of a topic is a plural"),
                     Map.entry(
-                            "ui.stage.geometry.RecordMeasures",
+                            "picture.frames.geometry.RecordMeasures",
                             "a producer's keys, to measure them"),
-                    Map.entry("ui.stage.content.Exchange", "Kafka's name of an error"),
-                    Map.entry("ui.stage.part.WrappedPill", "words, to break lines"),
+                    Map.entry("picture.scene.Exchange", "Kafka's name of an error"),
+                    Map.entry("picture.frames.parts.WrappedPill", "words, to break lines"),
                     Map.entry("ui.view.timeline.TimelineViewState", "what a person searches for"),
                     Map.entry("ui.view.wire.FieldRows", "names of fields in Kafka's protocol"),
                     Map.entry("ui.view.wire.FieldText", "names of fields in Kafka's protocol"),

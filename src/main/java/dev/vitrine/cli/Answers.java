@@ -1,8 +1,14 @@
 package dev.vitrine.cli;
 
-import dev.vitrine.cli.HandIns.HandIn;
 import dev.vitrine.csv.CsvFile;
 import dev.vitrine.failure.CommandException;
+import dev.vitrine.handin.ChoiceNumbers;
+import dev.vitrine.handin.ClassTable;
+import dev.vitrine.handin.HandIns;
+import dev.vitrine.handin.HandIns.HandIn;
+import dev.vitrine.handin.QuestionTally;
+import dev.vitrine.handin.SchoolClass;
+import dev.vitrine.handin.Student;
 import dev.vitrine.lesson.Quantity;
 import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.lesson.file.LessonLibrary;

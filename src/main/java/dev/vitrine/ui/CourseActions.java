@@ -3,12 +3,12 @@ package dev.vitrine.ui;
 import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.lesson.search.SearchIndex;
+import dev.vitrine.picture.CardPicture;
 import dev.vitrine.ui.catalogue.CoursePage;
 import dev.vitrine.ui.course.CardPictures;
 import dev.vitrine.ui.course.LessonLayout;
 import dev.vitrine.ui.course.Lessons;
 import dev.vitrine.ui.course.UserLessons;
-import dev.vitrine.ui.stage.CardPicture;
 
 import java.nio.file.Path;
 import java.util.List;

@@ -3,6 +3,7 @@ package dev.vitrine.ui;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.fault.Fault;
+import dev.vitrine.picture.shapes.RecordHighlight;
 import dev.vitrine.projection.snapshot.FrameTraffic.Held;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Subject;
@@ -11,7 +12,6 @@ import dev.vitrine.ui.action.FaultActions;
 import dev.vitrine.ui.action.RemoveActions;
 import dev.vitrine.ui.action.TimeActions;
 import dev.vitrine.ui.common.Notifications;
-import dev.vitrine.ui.draw.RecordHighlight;
 import dev.vitrine.ui.model.WindowModel;
 import dev.vitrine.ui.run.CurrentSession;
 import dev.vitrine.ui.run.RunIncidents;

@@ -1,12 +1,12 @@
 package dev.vitrine.ui;
 
+import dev.vitrine.picture.words.ShownQuestion;
 import dev.vitrine.ui.course.LessonLayout;
 import dev.vitrine.ui.course.Lessons;
 import dev.vitrine.ui.lecture.Lecture;
 import dev.vitrine.ui.lesson.LessonSidebar;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Prompt;
-import dev.vitrine.ui.model.ShownQuestion;
 
 /// Runs what keys request of a lesson, in both layouts. All methods are for the JavaFX thread.
 record LessonKeyActions(

@@ -1,12 +1,12 @@
 package dev.vitrine.ui;
 
+import dev.vitrine.picture.frames.parts.StageButton;
+import dev.vitrine.picture.logs.RecordLink;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.action.RemoveActions;
 import dev.vitrine.ui.draw.DrawingView;
-import dev.vitrine.ui.draw.DrawnElement;
-import dev.vitrine.ui.draw.SignMeaning;
-import dev.vitrine.ui.log.RecordLink;
-import dev.vitrine.ui.stage.part.StageButton;
 
 import javafx.geometry.Point2D;
 import javafx.geometry.Side;

@@ -3,9 +3,9 @@ package dev.vitrine.ui;
 import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.picture.shapes.RecordHighlight;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.console.ConsolePane;
-import dev.vitrine.ui.draw.RecordHighlight;
 import dev.vitrine.ui.export.TextExport;
 import dev.vitrine.ui.model.WindowModel;
 import dev.vitrine.ui.panel.CollapsiblePane;

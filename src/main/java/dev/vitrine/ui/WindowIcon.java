@@ -1,7 +1,7 @@
 package dev.vitrine.ui;
 
-import dev.vitrine.ui.theme.Ink;
-import dev.vitrine.ui.theme.Palette;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.Palette;
 import dev.vitrine.ui.theme.Theme;
 
 import javafx.scene.image.Image;

@@ -3,7 +3,7 @@ package dev.vitrine.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.vitrine.ui.draw.Box;
+import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.ui.draw.Picture;
 import dev.vitrine.ui.still.Screenshot;
 

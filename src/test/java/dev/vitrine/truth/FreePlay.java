@@ -6,6 +6,7 @@ import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.live.ClusterException;
 import dev.vitrine.live.EventHub;
 import dev.vitrine.live.Subscription;
+import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.projection.Projector;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.recording.Recording;
@@ -15,7 +16,6 @@ import dev.vitrine.run.LiveRun;
 import dev.vitrine.run.action.ActionExecutor;
 import dev.vitrine.ui.model.StartingPoint;
 import dev.vitrine.ui.run.StillRecords;
-import dev.vitrine.ui.stage.content.RecordContents;
 import dev.vitrine.workload.Auditor;
 import dev.vitrine.workload.Workload;
 

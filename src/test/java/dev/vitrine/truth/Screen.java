@@ -1,6 +1,13 @@
 package dev.vitrine.truth;
 
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.picture.StageLayout;
+import dev.vitrine.picture.frames.topics.FlowLayout;
+import dev.vitrine.picture.scene.RecordContents;
+import dev.vitrine.picture.shapes.DrawingInput;
+import dev.vitrine.picture.shapes.DrawingSource;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.projection.finding.Finding;
 import dev.vitrine.projection.finding.Findings;
 import dev.vitrine.projection.news.Headline;
@@ -10,17 +17,10 @@ import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.projection.wait.Wait;
 import dev.vitrine.ui.Fx;
-import dev.vitrine.ui.draw.DrawingInput;
-import dev.vitrine.ui.draw.DrawingSource;
-import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.FontMeasure;
-import dev.vitrine.ui.draw.SignMeaning;
-import dev.vitrine.ui.flow.FlowLayout;
 import dev.vitrine.ui.model.ClusterStatus;
 import dev.vitrine.ui.model.Inspection;
 import dev.vitrine.ui.model.WindowModel;
-import dev.vitrine.ui.stage.StageLayout;
-import dev.vitrine.ui.stage.content.RecordContents;
 import dev.vitrine.ui.theme.Theme;
 
 import java.util.ArrayList;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.Sweep;
 import dev.vitrine.fault.Fault;
+import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.projection.snapshot.ClusterChange;
-import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.run.Session;
 

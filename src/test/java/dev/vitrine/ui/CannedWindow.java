@@ -1,6 +1,8 @@
 package dev.vitrine.ui;
 
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.picture.words.ShownQuestion;
+import dev.vitrine.picture.words.ShownQuestion.Choice;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.common.ScaledRoot;
 import dev.vitrine.ui.common.WindowPreferences;
@@ -9,8 +11,6 @@ import dev.vitrine.ui.gallery.CannedRecords;
 import dev.vitrine.ui.gallery.Exhibit;
 import dev.vitrine.ui.gallery.Exhibits;
 import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.model.ShownQuestion;
-import dev.vitrine.ui.model.ShownQuestion.Choice;
 
 import java.nio.file.Path;
 import java.util.List;

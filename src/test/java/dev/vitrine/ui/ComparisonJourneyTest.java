@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vitrine.Sweep;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.lesson.file.OwnCourse;
+import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.ui.course.StartOptions;
 import dev.vitrine.ui.draw.DrawingView;
-import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.panel.ChoiceField;
 import dev.vitrine.ui.panel.NumberField;
 

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.exercise.ProgramEvent;
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.course.StartOptions;
 import dev.vitrine.ui.draw.DrawingView;
-import dev.vitrine.ui.draw.DrawnElement;
 
 import javafx.scene.control.Label;
 import javafx.scene.control.ListView;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.Sweep;
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.picture.shapes.NumberFormats;
+import dev.vitrine.picture.shapes.RecordHighlight;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.Range;
-import dev.vitrine.ui.draw.NumberFormats;
-import dev.vitrine.ui.draw.RecordHighlight;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Prompt;
 import dev.vitrine.ui.panel.TimeBar;

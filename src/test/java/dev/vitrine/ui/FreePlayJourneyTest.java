@@ -2,10 +2,10 @@ package dev.vitrine.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.draw.DrawingView;
-import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.model.Forms;
 
 import javafx.scene.input.KeyCode;

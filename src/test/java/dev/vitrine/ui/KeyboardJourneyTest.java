@@ -3,10 +3,10 @@ package dev.vitrine.ui;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.Sweep;
+import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.ui.draw.DrawingView;
-import dev.vitrine.ui.draw.DrawnElement;
 
 import javafx.scene.Node;
 import javafx.scene.control.Label;

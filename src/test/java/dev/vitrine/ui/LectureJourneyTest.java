@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vitrine.Sweep;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.picture.words.ShownQuestion;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Prompt;
-import dev.vitrine.ui.model.ShownQuestion;
 import dev.vitrine.ui.run.Session;
 
 import javafx.geometry.Rectangle2D;

@@ -6,15 +6,15 @@ import dev.vitrine.Sweep;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.fault.Route;
+import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.Range;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
-import dev.vitrine.ui.draw.Drawing;
-import dev.vitrine.ui.draw.DrawnElement;
-import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.model.Forms;
 import dev.vitrine.ui.run.Session;
-import dev.vitrine.ui.theme.Ink;
 
 import javafx.scene.input.KeyCode;
 

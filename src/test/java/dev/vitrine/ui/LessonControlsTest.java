@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.ViewDirective;
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.picture.words.ShownQuestion;
+import dev.vitrine.picture.words.ShownQuestion.Choice;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.lesson.LessonView;
 import dev.vitrine.ui.model.Catalogue;
 import dev.vitrine.ui.model.Ending;
 import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.model.ShownQuestion;
-import dev.vitrine.ui.model.ShownQuestion.Choice;
 
 import javafx.scene.control.Labeled;
 

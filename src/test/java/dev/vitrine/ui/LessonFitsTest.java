@@ -9,6 +9,8 @@ import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.picture.words.ShownQuestion;
+import dev.vitrine.picture.words.ShownQuestion.Choice;
 import dev.vitrine.player.Turn;
 import dev.vitrine.text.BackToEnglish;
 import dev.vitrine.text.Texts;
@@ -17,8 +19,6 @@ import dev.vitrine.ui.model.ChallengeModel;
 import dev.vitrine.ui.model.ChallengeModel.State;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Prompt;
-import dev.vitrine.ui.model.ShownQuestion;
-import dev.vitrine.ui.model.ShownQuestion.Choice;
 
 import javafx.geometry.Bounds;
 import javafx.scene.Node;

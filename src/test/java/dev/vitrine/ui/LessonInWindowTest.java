@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.Sweep;
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.picture.words.ShownQuestion;
+import dev.vitrine.picture.words.ShownQuestion.Choice;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.course.StartOptions;
 import dev.vitrine.ui.model.LessonModel;
@@ -11,8 +13,6 @@ import dev.vitrine.ui.model.LessonModel.Check;
 import dev.vitrine.ui.model.LessonModel.Phase;
 import dev.vitrine.ui.model.LessonModel.Prompt;
 import dev.vitrine.ui.model.LessonModel.Verdict;
-import dev.vitrine.ui.model.ShownQuestion;
-import dev.vitrine.ui.model.ShownQuestion.Choice;
 
 import javafx.scene.Parent;
 import javafx.scene.control.Labeled;

@@ -11,12 +11,12 @@ import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.ViewDirective;
 import dev.vitrine.lesson.ViewDirective.Target;
+import dev.vitrine.picture.words.ShownQuestion;
 import dev.vitrine.projection.snapshot.Snapshot.Range;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.run.LogRange;
 import dev.vitrine.run.RecordRow;
-import dev.vitrine.ui.model.ShownQuestion;
 import dev.vitrine.workload.ReceivedRecord;
 
 import org.jspecify.annotations.Nullable;

@@ -7,11 +7,11 @@ import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.picture.words.ShownQuestion;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.ui.course.LessonPlay;
 import dev.vitrine.ui.course.Pacing;
 import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.model.ShownQuestion;
 
 import org.junit.jupiter.api.Test;
 

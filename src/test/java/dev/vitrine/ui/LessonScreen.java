@@ -5,6 +5,7 @@ import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Term;
+import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.player.Turn;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.ui.common.WindowPreferences;
@@ -12,7 +13,6 @@ import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Prompt;
 import dev.vitrine.ui.model.LessonModel.Welcome;
-import dev.vitrine.ui.stage.content.RecordContents;
 import dev.vitrine.ui.view.View;
 
 import org.jspecify.annotations.Nullable;

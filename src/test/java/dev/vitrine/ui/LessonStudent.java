@@ -2,11 +2,11 @@ package dev.vitrine.ui;
 
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Lesson;
-import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.words.ShownQuestion;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Phase;
 import dev.vitrine.ui.model.LessonModel.Prompt;
-import dev.vitrine.ui.model.ShownQuestion;
 
 import javafx.scene.input.KeyCode;
 

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.lesson.file.OwnCourse;
+import dev.vitrine.picture.shapes.DrawingAction;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.course.StartOptions;
-import dev.vitrine.ui.draw.DrawingAction;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.model.Catalogue.Progress;
 import dev.vitrine.ui.model.LessonModel;

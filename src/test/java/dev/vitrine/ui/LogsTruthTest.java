@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.live.LoggedRecord;
 import dev.vitrine.live.Payload;
+import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Subject;
-import dev.vitrine.ui.draw.Drawing;
-import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.model.Forms;
 import dev.vitrine.ui.run.Session;
 

@@ -2,13 +2,13 @@ package dev.vitrine.ui;
 
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.ui.common.ScaledRoot;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.course.StartOptions;
 import dev.vitrine.ui.draw.DrawingView;
-import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.model.Forms;
 import dev.vitrine.ui.run.Session;
 

@@ -10,11 +10,11 @@ import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.lesson.file.OwnCourse;
+import dev.vitrine.picture.words.ShownQuestion;
 import dev.vitrine.ui.course.StartOptions;
 import dev.vitrine.ui.model.Catalogue;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Phase;
-import dev.vitrine.ui.model.ShownQuestion;
 
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.Sweep;
 import dev.vitrine.live.time.DilatableClock;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.projection.snapshot.Snapshot.Message;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.projection.snapshot.Subject;
-import dev.vitrine.ui.draw.Box;
-import dev.vitrine.ui.draw.Drawing;
-import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.model.Forms;
 import dev.vitrine.ui.run.Session;
 

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vitrine.Sweep;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.words.ShownQuestion;
+import dev.vitrine.picture.words.ShownQuestion.Choice;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.recording.Recording;
 import dev.vitrine.recording.RecordingFile;
-import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.model.ShownQuestion;
-import dev.vitrine.ui.model.ShownQuestion.Choice;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -1,10 +1,10 @@
 package dev.vitrine.ui;
 
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.run.LogRange;
 import dev.vitrine.run.RecordRow;
-import dev.vitrine.ui.stage.content.RecordContents;
 import dev.vitrine.ui.view.ledger.LedgerPort;
 import dev.vitrine.ui.view.logs.LogPort;
 import dev.vitrine.workload.ledger.GroupPosition;

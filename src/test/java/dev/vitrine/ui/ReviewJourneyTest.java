@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.Sweep;
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.picture.motion.timing.RecordFlow;
+import dev.vitrine.picture.words.ShownQuestion;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Phase;
 import dev.vitrine.ui.model.LessonModel.Prompt;
-import dev.vitrine.ui.model.ShownQuestion;
 import dev.vitrine.ui.run.Session;
-import dev.vitrine.ui.stage.content.RecordFlow;
 
 import javafx.scene.control.Labeled;
 import javafx.scene.control.Slider;

@@ -1,8 +1,8 @@
 package dev.vitrine.ui;
 
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.ui.draw.DrawingView;
-import dev.vitrine.ui.draw.DrawnElement;
-import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.glossary.LinkedText;
 
 import javafx.scene.Node;

@@ -1,7 +1,7 @@
 package dev.vitrine.ui;
 
+import dev.vitrine.picture.shapes.TextStyle;
 import dev.vitrine.ui.draw.DrawingView;
-import dev.vitrine.ui.draw.TextStyle;
 
 import javafx.scene.Node;
 import javafx.scene.Parent;

@@ -5,10 +5,10 @@ import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Question.OfBroker;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.ViewDirective;
+import dev.vitrine.picture.words.ShownQuestion;
 import dev.vitrine.player.Audience;
 import dev.vitrine.player.Player;
 import dev.vitrine.run.LiveRun;
-import dev.vitrine.ui.model.ShownQuestion;
 import dev.vitrine.workload.ConsumerHistory;
 import dev.vitrine.workload.ReceivedRecord;
 

@@ -2,12 +2,12 @@ package dev.vitrine.ui;
 
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Lesson;
+import dev.vitrine.picture.sides.SideHistory;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.recording.Recording;
 import dev.vitrine.recording.RecordingFile;
 import dev.vitrine.run.action.ActionLog.Done;
 import dev.vitrine.ui.course.LessonLayout;
-import dev.vitrine.ui.sides.SideHistory;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vitrine.Sweep;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.lesson.Action;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.NumberFormats;
 import dev.vitrine.projection.snapshot.GroupState;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
-import dev.vitrine.ui.draw.DrawnElement;
-import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.model.Forms;
 import dev.vitrine.ui.run.Session;
 

@@ -3,9 +3,9 @@ package dev.vitrine.ui;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.Sweep;
+import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.projection.snapshot.Snapshot.MemberView;
-import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.model.Forms;
 import dev.vitrine.workload.Administrator.Owner;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.vitrine.Sweep;
+import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.common.WindowPreferences;
-import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawingView;
-import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.panel.Drawer;
 import dev.vitrine.ui.panel.FilmBar;
 

@@ -2,6 +2,7 @@ package dev.vitrine.ui;
 
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.live.EventHub;
+import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.ui.common.Appearance;
 import dev.vitrine.ui.common.FilePrompt;
@@ -18,7 +19,6 @@ import dev.vitrine.ui.model.WindowModel;
 import dev.vitrine.ui.panel.Drawer;
 import dev.vitrine.ui.run.Session;
 import dev.vitrine.ui.run.TimeTravel;
-import dev.vitrine.ui.stage.content.RecordContents;
 
 import javafx.scene.Scene;
 import javafx.stage.Stage;

@@ -1,10 +1,10 @@
 package dev.vitrine.ui;
 
 import dev.vitrine.Sweep;
+import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.projection.snapshot.Subject;
-import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawingView;
-import dev.vitrine.ui.draw.DrawnElement;
 
 import javafx.scene.control.Label;
 import javafx.scene.input.KeyCode;

@@ -3,8 +3,8 @@ package dev.vitrine.ui;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.Sweep;
+import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
-import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.model.Forms;
 
 import javafx.scene.control.Button;

@@ -7,6 +7,12 @@ import dev.vitrine.live.ClusterConfig;
 import dev.vitrine.live.ClusterException;
 import dev.vitrine.live.SaslConfig;
 import dev.vitrine.run.ClusterSetup;
+import dev.vitrine.setup.ComposeFile;
+import dev.vitrine.setup.FileControllers;
+import dev.vitrine.setup.FileListeners;
+import dev.vitrine.setup.FileNotices;
+import dev.vitrine.setup.PropertiesFile;
+import dev.vitrine.setup.ServerProperties;
 import dev.vitrine.text.Message;
 
 import org.jspecify.annotations.Nullable;

@@ -10,6 +10,8 @@ import dev.vitrine.live.SaslConfig;
 import dev.vitrine.run.ClusterSetup;
 import dev.vitrine.security.Authorizer;
 import dev.vitrine.security.PlainUsers;
+import dev.vitrine.setup.Authorizers;
+import dev.vitrine.setup.JaasUsers;
 
 import org.jspecify.annotations.Nullable;
 

@@ -3,11 +3,11 @@ package dev.vitrine.ui.action;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.fault.Fault;
+import dev.vitrine.picture.shapes.DrawingAction;
 import dev.vitrine.projection.snapshot.Snapshot.NodeState;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.common.Notifications;
-import dev.vitrine.ui.draw.DrawingAction;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.model.WindowModel;
 import dev.vitrine.ui.panel.InspectorPanel;

@@ -3,13 +3,13 @@ package dev.vitrine.ui.catalogue;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.file.AnswerSheet;
+import dev.vitrine.picture.CardPicture;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.model.Catalogue.Entry;
 import dev.vitrine.ui.model.Catalogue.Progress;
 import dev.vitrine.ui.panel.PanelIcon;
 import dev.vitrine.ui.panel.PanelParts;
 import dev.vitrine.ui.panel.PanelStyles;
-import dev.vitrine.ui.stage.CardPicture;
 import dev.vitrine.ui.theme.Theme;
 
 import javafx.geometry.Insets;

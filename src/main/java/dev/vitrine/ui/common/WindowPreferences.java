@@ -1,7 +1,7 @@
 package dev.vitrine.ui.common;
 
 import dev.vitrine.live.OperatingSystem;
-import dev.vitrine.ui.grid.ZoomLevel;
+import dev.vitrine.picture.scene.ZoomLevel;
 import dev.vitrine.ui.panel.Drawer;
 
 import org.jspecify.annotations.Nullable;

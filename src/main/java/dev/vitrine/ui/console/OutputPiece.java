@@ -1,8 +1,8 @@
 package dev.vitrine.ui.console;
 
+import dev.vitrine.picture.words.ShownQuestion;
 import dev.vitrine.tools.CommandOutput;
 import dev.vitrine.tools.OutputValue;
-import dev.vitrine.ui.model.ShownQuestion;
 
 import java.util.ArrayList;
 import java.util.List;

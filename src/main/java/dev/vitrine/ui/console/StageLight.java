@@ -1,16 +1,16 @@
 package dev.vitrine.ui.console;
 
 import dev.vitrine.lesson.Sign;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.picture.shapes.Tint;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.tools.OutputValue;
-import dev.vitrine.ui.draw.Box;
-import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawingView;
-import dev.vitrine.ui.draw.DrawnElement;
-import dev.vitrine.ui.draw.Shape;
-import dev.vitrine.ui.draw.SignMeaning;
-import dev.vitrine.ui.theme.Ink;
-import dev.vitrine.ui.theme.Tint;
 
 import javafx.geometry.Insets;
 import javafx.geometry.Pos;

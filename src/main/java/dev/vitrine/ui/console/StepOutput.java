@@ -1,9 +1,9 @@
 package dev.vitrine.ui.console;
 
+import dev.vitrine.picture.words.ShownQuestion;
 import dev.vitrine.tools.CommandOutput;
 import dev.vitrine.tools.OutputReader;
 import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.model.ShownQuestion;
 
 import javafx.scene.Node;
 

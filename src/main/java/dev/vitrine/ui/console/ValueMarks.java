@@ -3,11 +3,11 @@ package dev.vitrine.ui.console;
 import dev.vitrine.lesson.OutputSpot;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Sign;
+import dev.vitrine.picture.words.ShownQuestion;
 import dev.vitrine.tools.CommandOutput;
 import dev.vitrine.tools.OutputValue;
 import dev.vitrine.tools.OutputValue.Field;
 import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.model.ShownQuestion;
 
 import org.jspecify.annotations.Nullable;
 

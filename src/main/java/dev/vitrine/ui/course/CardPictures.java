@@ -3,12 +3,12 @@ package dev.vitrine.ui.course;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.lesson.file.LessonWriter;
+import dev.vitrine.picture.CardPicture;
+import dev.vitrine.picture.scene.StepNeeds;
 import dev.vitrine.recording.Recording;
 import dev.vitrine.ui.common.Commands;
 import dev.vitrine.ui.glossary.RecordedStages.RecordedStage;
 import dev.vitrine.ui.model.Futures;
-import dev.vitrine.ui.stage.CardPicture;
-import dev.vitrine.ui.stage.content.StepNeeds;
 
 import javafx.application.Platform;
 

@@ -1,10 +1,10 @@
 package dev.vitrine.ui.course;
 
 import dev.vitrine.lesson.ViewDirective;
+import dev.vitrine.picture.StageLayout;
+import dev.vitrine.picture.scene.ZoomLevel;
 import dev.vitrine.ui.draw.DrawingView;
-import dev.vitrine.ui.grid.ZoomLevel;
 import dev.vitrine.ui.model.WindowModel;
-import dev.vitrine.ui.stage.StageLayout;
 
 import org.jspecify.annotations.Nullable;
 

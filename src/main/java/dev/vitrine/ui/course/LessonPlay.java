@@ -19,6 +19,7 @@ import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.ViewDirective;
 import dev.vitrine.lesson.file.AnswerSheet;
+import dev.vitrine.picture.words.ShownQuestion;
 import dev.vitrine.player.Audience;
 import dev.vitrine.player.Turn;
 import dev.vitrine.projection.snapshot.Snapshot;
@@ -28,7 +29,6 @@ import dev.vitrine.ui.model.Futures;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Check;
 import dev.vitrine.ui.model.LessonModel.Prompt;
-import dev.vitrine.ui.model.ShownQuestion;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

@@ -1,13 +1,13 @@
 package dev.vitrine.ui.course;
 
 import dev.vitrine.lesson.Reference;
+import dev.vitrine.picture.scene.NamedElements;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.Ink;
 import dev.vitrine.ui.draw.DrawingView;
-import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.model.ChallengeModel.State;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.ReferenceModel;
-import dev.vitrine.ui.stage.content.NamedElements;
-import dev.vitrine.ui.theme.Ink;
 
 import javafx.scene.input.MouseEvent;
 

@@ -1,11 +1,11 @@
 package dev.vitrine.ui.course;
 
+import dev.vitrine.picture.sides.SideHistory;
 import dev.vitrine.player.Player;
 import dev.vitrine.player.RightSide;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.ui.run.CurrentSession;
 import dev.vitrine.ui.run.RunView;
-import dev.vitrine.ui.sides.SideHistory;
 
 /// Lets the lesson view follow the second cluster of a lesson. The first one provides the frames
 /// and the time.

@@ -1,9 +1,9 @@
 package dev.vitrine.ui.course;
 
+import dev.vitrine.picture.words.ShownQuestion;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Phase;
 import dev.vitrine.ui.model.LessonModel.Prompt;
-import dev.vitrine.ui.model.ShownQuestion;
 import dev.vitrine.ui.model.StepPage;
 import dev.vitrine.ui.run.RunSpan;
 import dev.vitrine.ui.run.RunSpan.Mark;

@@ -2,6 +2,7 @@ package dev.vitrine.ui.course;
 
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.lesson.Lesson;
+import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
@@ -15,7 +16,6 @@ import dev.vitrine.ui.common.Commands;
 import dev.vitrine.ui.glossary.RecordedStages;
 import dev.vitrine.ui.model.Catalogue;
 import dev.vitrine.ui.model.Futures;
-import dev.vitrine.ui.stage.content.RecordContents;
 import dev.vitrine.workload.ledger.GroupPosition;
 import dev.vitrine.workload.ledger.LedgerPage;
 import dev.vitrine.workload.ledger.RecordFate;

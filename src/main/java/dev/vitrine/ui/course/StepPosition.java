@@ -3,9 +3,9 @@ package dev.vitrine.ui.course;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Chapter;
 import dev.vitrine.lesson.Lesson.Step;
+import dev.vitrine.picture.scene.StepNeeds;
 import dev.vitrine.ui.model.Catalogue.Progress;
 import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.stage.content.StepNeeds;
 
 import java.util.ArrayList;
 import java.util.List;

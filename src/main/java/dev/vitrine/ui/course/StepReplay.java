@@ -1,10 +1,10 @@
 package dev.vitrine.ui.course;
 
 import dev.vitrine.fault.Fault;
+import dev.vitrine.picture.motion.timing.RecordFlow;
 import dev.vitrine.run.RecordedMoment;
 import dev.vitrine.ui.run.RunSpan;
 import dev.vitrine.ui.run.RunView;
-import dev.vitrine.ui.stage.content.RecordFlow;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,10 @@
 package dev.vitrine.ui.draw;
 
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.Palette;
 import dev.vitrine.ui.draw.DrawingCanvas.Look;
-import dev.vitrine.ui.theme.Ink;
-import dev.vitrine.ui.theme.Palette;
 import dev.vitrine.ui.theme.Theme;
 
 import javafx.scene.canvas.Canvas;

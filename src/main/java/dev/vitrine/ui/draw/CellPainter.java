@@ -1,6 +1,8 @@
 package dev.vitrine.ui.draw;
 
-import dev.vitrine.ui.theme.Palette;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.Palette;
+import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.ui.theme.Theme;
 
 import javafx.scene.canvas.GraphicsContext;

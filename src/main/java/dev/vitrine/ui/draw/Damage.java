@@ -1,5 +1,8 @@
 package dev.vitrine.ui.draw;
 
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.Shape;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayDeque;

@@ -1,6 +1,8 @@
 package dev.vitrine.ui.draw;
 
-import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.Ink;
 import dev.vitrine.ui.theme.Theme;
 
 import javafx.scene.Group;

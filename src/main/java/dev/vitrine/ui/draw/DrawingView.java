@@ -1,9 +1,16 @@
 package dev.vitrine.ui.draw;
 
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.DrawingAction;
+import dev.vitrine.picture.shapes.DrawingInput;
+import dev.vitrine.picture.shapes.DrawingSource;
+import dev.vitrine.picture.shapes.DrawingSource.Gesture;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.RecordHighlight;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Subject;
-import dev.vitrine.ui.draw.DrawingSource.Gesture;
-import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.LiveText;
 import dev.vitrine.ui.theme.Theme;
 

@@ -1,5 +1,8 @@
 package dev.vitrine.ui.draw;
 
+import dev.vitrine.picture.shapes.NumberFormats;
+import dev.vitrine.picture.shapes.TextMeasure;
+import dev.vitrine.picture.shapes.TextStyle;
 import dev.vitrine.ui.theme.Typeface;
 
 import javafx.scene.text.Text;

@@ -1,5 +1,7 @@
 package dev.vitrine.ui.draw;
 
+import dev.vitrine.picture.shapes.TextStyle;
+
 import javafx.application.Platform;
 
 import java.util.Optional;

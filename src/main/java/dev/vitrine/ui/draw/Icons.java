@@ -1,5 +1,6 @@
 package dev.vitrine.ui.draw;
 
+import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.ui.theme.Typeface;
 
 import javafx.scene.canvas.GraphicsContext;

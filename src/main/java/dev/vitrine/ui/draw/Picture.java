@@ -1,5 +1,6 @@
 package dev.vitrine.ui.draw;
 
+import dev.vitrine.picture.shapes.DrawingSource;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.theme.Theme;

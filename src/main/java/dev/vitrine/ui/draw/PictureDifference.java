@@ -1,5 +1,7 @@
 package dev.vitrine.ui.draw;
 
+import dev.vitrine.picture.shapes.Box;
+
 import org.jspecify.annotations.Nullable;
 
 import java.awt.Rectangle;

@@ -2,7 +2,9 @@ package dev.vitrine.ui.draw;
 
 import static dev.vitrine.ui.draw.SvgPainter.number;
 
-import dev.vitrine.ui.theme.Tint;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.Tint;
 
 import java.util.function.Function;
 

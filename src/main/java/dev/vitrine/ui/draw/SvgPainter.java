@@ -1,8 +1,12 @@
 package dev.vitrine.ui.draw;
 
-import dev.vitrine.ui.theme.Ink;
-import dev.vitrine.ui.theme.Palette;
-import dev.vitrine.ui.theme.Tint;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.Palette;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.picture.shapes.Tint;
 
 import java.util.function.Function;
 

@@ -1,7 +1,7 @@
 package dev.vitrine.ui.exercise;
 
+import static dev.vitrine.picture.shapes.NumberFormats.grouped;
 import static dev.vitrine.text.Texts.say;
-import static dev.vitrine.ui.draw.NumberFormats.grouped;
 
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.exercise.TestResult;
@@ -9,9 +9,9 @@ import dev.vitrine.exercise.Verdict;
 import dev.vitrine.lesson.Exercise;
 import dev.vitrine.lesson.expression.Results.Finding;
 import dev.vitrine.lesson.expression.Results.Kind;
+import dev.vitrine.picture.frames.topics.Findings;
+import dev.vitrine.picture.frames.topics.Findings.Mark;
 import dev.vitrine.projection.snapshot.Snapshot.Lag;
-import dev.vitrine.ui.flow.Findings;
-import dev.vitrine.ui.flow.Findings.Mark;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -8,6 +8,7 @@ import dev.vitrine.exercise.ProgramEvent;
 import dev.vitrine.exercise.TestResult;
 import dev.vitrine.lesson.Exercise;
 import dev.vitrine.live.EventHub;
+import dev.vitrine.picture.frames.topics.Findings;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.projection.snapshot.Snapshot.Lag;
@@ -16,7 +17,6 @@ import dev.vitrine.recording.Recording;
 import dev.vitrine.run.LiveRun;
 import dev.vitrine.ui.common.Commands;
 import dev.vitrine.ui.draw.DrawingView;
-import dev.vitrine.ui.flow.Findings;
 import dev.vitrine.ui.run.RunView;
 
 import javafx.beans.property.ReadOnlyLongProperty;

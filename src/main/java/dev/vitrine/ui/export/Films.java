@@ -5,6 +5,7 @@ import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.live.files.FileErrors;
 import dev.vitrine.output.OutputKind;
+import dev.vitrine.picture.StageLayout;
 import dev.vitrine.recording.Recording;
 import dev.vitrine.ui.common.Commands;
 import dev.vitrine.ui.common.FilePrompt;
@@ -20,7 +21,6 @@ import dev.vitrine.ui.model.WindowModel;
 import dev.vitrine.ui.panel.FilmBar;
 import dev.vitrine.ui.panel.TimeBar;
 import dev.vitrine.ui.run.TimeTravel;
-import dev.vitrine.ui.stage.StageLayout;
 import dev.vitrine.ui.theme.Theme;
 import dev.vitrine.ui.web.PageFile;
 import dev.vitrine.ui.web.RunPage;

@@ -2,7 +2,7 @@ package dev.vitrine.ui.film;
 
 import static dev.vitrine.text.Texts.say;
 
-import dev.vitrine.ui.draw.NumberFormats;
+import dev.vitrine.picture.shapes.NumberFormats;
 
 import java.util.Optional;
 

@@ -1,8 +1,8 @@
 package dev.vitrine.ui.glossary;
 
 import dev.vitrine.lesson.Reference;
+import dev.vitrine.picture.shapes.Ink;
 import dev.vitrine.ui.model.ReferenceModel;
-import dev.vitrine.ui.theme.Ink;
 
 import javafx.beans.InvalidationListener;
 import javafx.beans.WeakInvalidationListener;

@@ -1,15 +1,15 @@
 package dev.vitrine.ui.glossary;
 
 import dev.vitrine.lesson.Reference;
+import dev.vitrine.picture.StageLayout;
+import dev.vitrine.picture.scene.NamedElements;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.DrawingInput;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.projection.snapshot.Snapshot;
-import dev.vitrine.ui.draw.Box;
-import dev.vitrine.ui.draw.Drawing;
-import dev.vitrine.ui.draw.DrawingInput;
-import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.FontMeasure;
-import dev.vitrine.ui.draw.Shape;
-import dev.vitrine.ui.stage.StageLayout;
-import dev.vitrine.ui.stage.content.NamedElements;
 import dev.vitrine.ui.theme.Theme;
 
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.vitrine.ui.glossary;
 
-import dev.vitrine.ui.draw.Box;
-import dev.vitrine.ui.draw.Drawing;
+import dev.vitrine.picture.StageLayout;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.Ink;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.glossary.RecordedStages.RecordedStage;
-import dev.vitrine.ui.stage.StageLayout;
-import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Theme;
 
 import javafx.geometry.Orientation;

@@ -1,10 +1,10 @@
 package dev.vitrine.ui.handout;
 
-import dev.vitrine.ui.draw.Box;
-import dev.vitrine.ui.draw.Drawing;
-import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.ui.draw.SvgPainter;
-import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Theme;
 
 /// A picture of the stage.

@@ -2,7 +2,7 @@ package dev.vitrine.ui.handout;
 
 import static dev.vitrine.text.Texts.say;
 
-import dev.vitrine.ui.draw.Box;
+import dev.vitrine.picture.shapes.Box;
 
 import org.jspecify.annotations.Nullable;
 

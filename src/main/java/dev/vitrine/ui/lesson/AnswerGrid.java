@@ -1,9 +1,9 @@
 package dev.vitrine.ui.lesson;
 
+import dev.vitrine.picture.words.ShownQuestion;
+import dev.vitrine.picture.words.ShownQuestion.Choice;
+import dev.vitrine.picture.words.Votes;
 import dev.vitrine.ui.draw.DoubleClicks;
-import dev.vitrine.ui.model.ShownQuestion;
-import dev.vitrine.ui.model.ShownQuestion.Choice;
-import dev.vitrine.ui.model.Votes;
 import dev.vitrine.ui.panel.PanelParts;
 
 import javafx.geometry.Insets;

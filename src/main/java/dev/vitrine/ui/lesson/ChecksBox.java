@@ -2,9 +2,9 @@ package dev.vitrine.ui.lesson;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.picture.words.ShownQuestion;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Check;
-import dev.vitrine.ui.model.ShownQuestion;
 import dev.vitrine.ui.panel.PanelParts;
 import dev.vitrine.ui.theme.Styles;
 

@@ -3,9 +3,9 @@ package dev.vitrine.ui.lesson;
 import dev.vitrine.lesson.CodeExample;
 import dev.vitrine.lesson.CodeExample.Line;
 import dev.vitrine.lesson.Reference;
+import dev.vitrine.picture.shapes.Ink;
 import dev.vitrine.ui.model.ReferenceModel;
 import dev.vitrine.ui.panel.PanelParts;
-import dev.vitrine.ui.theme.Ink;
 
 import javafx.css.PseudoClass;
 import javafx.geometry.Pos;

@@ -4,10 +4,10 @@ import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Lesson;
+import dev.vitrine.picture.words.ShownQuestion;
 import dev.vitrine.ui.glossary.GlossaryPanel;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Phase;
-import dev.vitrine.ui.model.ShownQuestion;
 import dev.vitrine.ui.panel.PanelIcon;
 import dev.vitrine.ui.panel.PanelParts;
 import dev.vitrine.ui.panel.PanelStyles;

@@ -5,6 +5,7 @@ import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.GlossaryTerm;
 import dev.vitrine.lesson.Lesson;
+import dev.vitrine.picture.words.ShownQuestion;
 import dev.vitrine.player.Turn;
 import dev.vitrine.ui.console.StepOutput;
 import dev.vitrine.ui.glossary.GlossaryPanel;
@@ -14,7 +15,6 @@ import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Phase;
 import dev.vitrine.ui.model.LessonModel.Prompt;
 import dev.vitrine.ui.model.LessonModel.Welcome;
-import dev.vitrine.ui.model.ShownQuestion;
 import dev.vitrine.ui.panel.PanelParts;
 import dev.vitrine.ui.theme.LiveText;
 

@@ -1,10 +1,10 @@
 package dev.vitrine.ui.lesson;
 
+import dev.vitrine.picture.words.ShownQuestion;
 import dev.vitrine.tools.OutputValue;
 import dev.vitrine.ui.console.StageLight;
 import dev.vitrine.ui.console.ValueMarks;
 import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.model.ShownQuestion;
 
 import javafx.beans.Observable;
 import javafx.scene.Node;

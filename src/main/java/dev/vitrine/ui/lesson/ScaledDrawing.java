@@ -1,7 +1,7 @@
 package dev.vitrine.ui.lesson;
 
+import dev.vitrine.picture.sides.SidesLayout;
 import dev.vitrine.ui.draw.DrawingView;
-import dev.vitrine.ui.sides.SidesLayout;
 
 import javafx.scene.layout.Region;
 import javafx.scene.transform.Scale;

@@ -2,12 +2,12 @@ package dev.vitrine.ui.model;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.picture.shapes.NumberFormats;
 import dev.vitrine.projection.snapshot.Dates;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.ActivityLine;
 import dev.vitrine.projection.snapshot.Snapshot.Severity;
 import dev.vitrine.projection.snapshot.SnapshotLimits;
-import dev.vitrine.ui.draw.NumberFormats;
 
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;

@@ -3,6 +3,8 @@ package dev.vitrine.ui.model;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.picture.shapes.NumberFormats;
+import dev.vitrine.picture.words.Detail;
 import dev.vitrine.projection.snapshot.ClientMetadata;
 import dev.vitrine.projection.snapshot.ClientMetadata.About;
 import dev.vitrine.projection.snapshot.ClientMetadata.Leader;
@@ -15,7 +17,6 @@ import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.projection.snapshot.Snapshot.MemberView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.Severity;
-import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.model.Inspection.Table;
 
 import org.jspecify.annotations.Nullable;

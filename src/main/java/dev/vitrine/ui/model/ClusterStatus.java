@@ -3,6 +3,7 @@ package dev.vitrine.ui.model;
 import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.picture.shapes.NumberFormats;
 import dev.vitrine.projection.finding.Findings;
 import dev.vitrine.projection.snapshot.ClusterCounts;
 import dev.vitrine.projection.snapshot.Incident;
@@ -11,7 +12,6 @@ import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.run.ClusterSetup;
-import dev.vitrine.ui.draw.NumberFormats;
 
 import java.util.List;
 import java.util.Map;

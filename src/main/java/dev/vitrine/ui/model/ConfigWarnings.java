@@ -2,6 +2,7 @@ package dev.vitrine.ui.model;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.picture.shapes.NumberFormats;
 import dev.vitrine.projection.snapshot.GroupState;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
@@ -9,7 +10,6 @@ import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.TopicView;
 import dev.vitrine.projection.snapshot.Subject;
-import dev.vitrine.ui.draw.NumberFormats;
 
 import org.jspecify.annotations.Nullable;
 

@@ -5,11 +5,13 @@ import static dev.vitrine.text.Texts.say;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.fault.LinkEnd;
 import dev.vitrine.fault.Route;
+import dev.vitrine.picture.shapes.NumberFormats;
+import dev.vitrine.picture.words.Detail;
+import dev.vitrine.picture.words.FrameText;
 import dev.vitrine.projection.snapshot.FaultText;
 import dev.vitrine.projection.snapshot.FrameTraffic.Held;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.Severity;
-import dev.vitrine.ui.draw.NumberFormats;
 
 import org.jspecify.annotations.Nullable;
 

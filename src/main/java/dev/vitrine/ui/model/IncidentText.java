@@ -2,9 +2,9 @@ package dev.vitrine.ui.model;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.picture.shapes.NumberFormats;
 import dev.vitrine.projection.snapshot.Incident;
 import dev.vitrine.projection.snapshot.Subject;
-import dev.vitrine.ui.draw.NumberFormats;
 
 /// Describes a problem in a few words: `kitchen: 5 rebalances in 30 s`.
 public final class IncidentText {

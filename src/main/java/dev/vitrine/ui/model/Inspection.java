@@ -1,5 +1,6 @@
 package dev.vitrine.ui.model;
 
+import dev.vitrine.picture.words.Detail;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Subject;
 

@@ -5,6 +5,10 @@ import static dev.vitrine.text.Texts.say;
 import dev.vitrine.event.Event;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.fault.Fault;
+import dev.vitrine.picture.shapes.NumberFormats;
+import dev.vitrine.picture.words.Detail;
+import dev.vitrine.picture.words.LagText;
+import dev.vitrine.picture.words.OutsideClientText;
 import dev.vitrine.projection.snapshot.ClusterCounts;
 import dev.vitrine.projection.snapshot.GroupProtocol;
 import dev.vitrine.projection.snapshot.Majority;
@@ -21,7 +25,6 @@ import dev.vitrine.projection.snapshot.Snapshot.Produced;
 import dev.vitrine.projection.snapshot.Snapshot.Severity;
 import dev.vitrine.projection.snapshot.Snapshot.TopicView;
 import dev.vitrine.projection.snapshot.Subject;
-import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.model.Inspection.Table;
 import dev.vitrine.workload.BatchSettings;
 

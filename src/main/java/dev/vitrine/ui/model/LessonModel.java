@@ -8,6 +8,8 @@ import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.lesson.file.Glossary;
+import dev.vitrine.picture.words.ShownQuestion;
+import dev.vitrine.picture.words.Votes;
 import dev.vitrine.player.Turn;
 import dev.vitrine.text.Language;
 

@@ -2,6 +2,10 @@ package dev.vitrine.ui.model;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.picture.shapes.NumberFormats;
+import dev.vitrine.picture.words.Detail;
+import dev.vitrine.picture.words.FaultLabel;
+import dev.vitrine.picture.words.NodeStateText;
 import dev.vitrine.projection.fold.TopicsFold;
 import dev.vitrine.projection.snapshot.Majority;
 import dev.vitrine.projection.snapshot.Snapshot;
@@ -10,7 +14,6 @@ import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.projection.snapshot.Snapshot.Severity;
-import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.model.Inspection.Table;
 
 import org.jspecify.annotations.Nullable;

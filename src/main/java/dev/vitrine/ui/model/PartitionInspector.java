@@ -2,6 +2,8 @@ package dev.vitrine.ui.model;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.picture.shapes.NumberFormats;
+import dev.vitrine.picture.words.Detail;
 import dev.vitrine.projection.fold.SettingsFold;
 import dev.vitrine.projection.snapshot.Majority;
 import dev.vitrine.projection.snapshot.PartitionPast;
@@ -10,7 +12,6 @@ import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.Range;
 import dev.vitrine.projection.snapshot.Snapshot.Severity;
-import dev.vitrine.ui.draw.NumberFormats;
 
 import org.jspecify.annotations.Nullable;
 

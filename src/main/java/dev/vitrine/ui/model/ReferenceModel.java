@@ -1,9 +1,9 @@
 package dev.vitrine.ui.model;
 
 import dev.vitrine.lesson.Reference;
+import dev.vitrine.picture.shapes.Ink;
 import dev.vitrine.tools.CommandOutput;
 import dev.vitrine.tools.OutputValue;
-import dev.vitrine.ui.theme.Ink;
 
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;

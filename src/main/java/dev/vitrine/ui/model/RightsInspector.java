@@ -4,6 +4,7 @@ import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.event.AclRule;
 import dev.vitrine.event.ReasonText;
+import dev.vitrine.picture.words.Detail;
 import dev.vitrine.projection.snapshot.Denial;
 import dev.vitrine.projection.snapshot.Rights;
 import dev.vitrine.projection.snapshot.Snapshot;

@@ -1,11 +1,11 @@
 package dev.vitrine.ui.model;
 
 import dev.vitrine.fault.Fault;
+import dev.vitrine.picture.shapes.RecordHighlight;
 import dev.vitrine.projection.snapshot.FrameTraffic;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Subject;
-import dev.vitrine.ui.draw.RecordHighlight;
 
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;

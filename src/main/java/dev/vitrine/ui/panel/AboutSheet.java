@@ -2,8 +2,8 @@ package dev.vitrine.ui.panel;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.picture.shapes.NumberFormats;
 import dev.vitrine.text.Message;
-import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.model.BuildInfo;
 import dev.vitrine.ui.model.Limits;
 import dev.vitrine.ui.theme.Fxml;

@@ -6,13 +6,13 @@ import dev.vitrine.event.TopicPartition;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.fault.Route;
 import dev.vitrine.lesson.Action;
+import dev.vitrine.picture.words.FrameText;
 import dev.vitrine.projection.snapshot.FrameTraffic.Held;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.projection.snapshot.Snapshot.TopicView;
 import dev.vitrine.projection.snapshot.Subject;
-import dev.vitrine.ui.model.FrameText;
 import dev.vitrine.ui.model.WindowModel;
 import dev.vitrine.ui.theme.Styles;
 

@@ -2,7 +2,7 @@ package dev.vitrine.ui.panel;
 
 import static dev.vitrine.text.Texts.say;
 
-import dev.vitrine.ui.draw.NumberFormats;
+import dev.vitrine.picture.shapes.NumberFormats;
 import dev.vitrine.ui.film.FilmKind;
 import dev.vitrine.ui.film.FilmPlan;
 import dev.vitrine.ui.film.RunPart;

@@ -2,9 +2,9 @@ package dev.vitrine.ui.panel;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.picture.shapes.NumberFormats;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.TopicView;
-import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.model.Forms;
 import dev.vitrine.ui.theme.Fxml;
 import dev.vitrine.workload.HandRecord;

@@ -4,17 +4,17 @@ import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.picture.logs.DistinctTexts;
+import dev.vitrine.picture.logs.ShortRecords;
+import dev.vitrine.picture.shapes.NumberFormats;
+import dev.vitrine.picture.words.TransactionPart;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.run.RecordPlace;
 import dev.vitrine.run.RecordRow;
-import dev.vitrine.ui.draw.NumberFormats;
-import dev.vitrine.ui.log.DistinctTexts;
-import dev.vitrine.ui.log.ShortRecords;
 import dev.vitrine.ui.model.Futures;
 import dev.vitrine.ui.model.Inspection.Table;
-import dev.vitrine.ui.model.TransactionPart;
 import dev.vitrine.ui.theme.LiveText;
 import dev.vitrine.ui.theme.Styles;
 

@@ -3,7 +3,7 @@ package dev.vitrine.ui.panel;
 import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
-import dev.vitrine.ui.draw.NumberFormats;
+import dev.vitrine.picture.shapes.NumberFormats;
 import dev.vitrine.ui.theme.LiveText;
 
 import javafx.scene.Node;

@@ -4,8 +4,8 @@ import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.fault.TimeCommand.Goal;
+import dev.vitrine.picture.shapes.NumberFormats;
 import dev.vitrine.ui.draw.DoubleClicks;
-import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.theme.Fxml;
 import dev.vitrine.ui.theme.LiveText;
 

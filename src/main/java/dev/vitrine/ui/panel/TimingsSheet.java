@@ -3,7 +3,7 @@ package dev.vitrine.ui.panel;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.TimingPreset;
-import dev.vitrine.ui.draw.NumberFormats;
+import dev.vitrine.picture.shapes.NumberFormats;
 import dev.vitrine.ui.theme.Fxml;
 import dev.vitrine.ui.theme.Styles;
 

@@ -2,9 +2,9 @@ package dev.vitrine.ui.panel;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.picture.StageLayout;
+import dev.vitrine.picture.scene.ZoomLevel;
 import dev.vitrine.ui.draw.DoubleClicks;
-import dev.vitrine.ui.grid.ZoomLevel;
-import dev.vitrine.ui.stage.StageLayout;
 import dev.vitrine.ui.theme.Fxml;
 
 import javafx.fxml.FXML;

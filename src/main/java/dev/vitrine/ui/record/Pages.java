@@ -2,8 +2,8 @@ package dev.vitrine.ui.record;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.picture.shapes.NumberFormats;
 import dev.vitrine.run.RecordQuery;
-import dev.vitrine.ui.draw.NumberFormats;
 
 import java.util.ArrayList;
 import java.util.HexFormat;

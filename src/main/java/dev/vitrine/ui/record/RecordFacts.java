@@ -3,11 +3,11 @@ package dev.vitrine.ui.record;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.live.LoggedRecord;
+import dev.vitrine.picture.shapes.NumberFormats;
+import dev.vitrine.picture.words.TransactionPart;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.TransactionView;
 import dev.vitrine.run.RecordPlace;
-import dev.vitrine.ui.draw.NumberFormats;
-import dev.vitrine.ui.model.TransactionPart;
 
 import java.time.Instant;
 import java.time.ZoneId;

@@ -3,11 +3,11 @@ package dev.vitrine.ui.record;
 import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.picture.shapes.NumberFormats;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.run.RecordLookup;
 import dev.vitrine.run.RecordPlace;
 import dev.vitrine.run.RecordQuery;
-import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.panel.PanelParts;
 import dev.vitrine.ui.theme.Fxml;
 import dev.vitrine.ui.theme.LiveText;

@@ -2,6 +2,7 @@ package dev.vitrine.ui.record;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.picture.words.TransactionPart;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
@@ -13,7 +14,6 @@ import dev.vitrine.run.RecordSearch.Hit;
 import dev.vitrine.run.RunData;
 import dev.vitrine.ui.common.Commands;
 import dev.vitrine.ui.model.Futures;
-import dev.vitrine.ui.model.TransactionPart;
 import dev.vitrine.ui.panel.ChoiceField;
 import dev.vitrine.ui.run.RunView;
 import dev.vitrine.ui.theme.Fxml;

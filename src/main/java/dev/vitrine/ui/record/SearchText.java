@@ -2,10 +2,10 @@ package dev.vitrine.ui.record;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.picture.logs.RecordText;
+import dev.vitrine.picture.shapes.NumberFormats;
 import dev.vitrine.run.RecordRow;
 import dev.vitrine.run.RecordSearch;
-import dev.vitrine.ui.draw.NumberFormats;
-import dev.vitrine.ui.log.RecordText;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -6,9 +6,9 @@ import static dev.vitrine.text.Texts.say;
 import dev.vitrine.live.LoggedRecord;
 import dev.vitrine.live.Payload;
 import dev.vitrine.live.WrappedValue;
+import dev.vitrine.picture.shapes.NumberFormats;
 import dev.vitrine.run.LogReadText;
 import dev.vitrine.text.Message;
-import dev.vitrine.ui.draw.NumberFormats;
 
 import org.jspecify.annotations.Nullable;
 

@@ -4,9 +4,9 @@ import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Topology;
 import dev.vitrine.lesson.SideBySide;
 import dev.vitrine.lesson.TimingPreset;
+import dev.vitrine.picture.shapes.NumberFormats;
 import dev.vitrine.recording.Recording;
 import dev.vitrine.run.action.ActionLog;
-import dev.vitrine.ui.draw.NumberFormats;
 
 import org.jspecify.annotations.Nullable;
 

@@ -2,8 +2,8 @@ package dev.vitrine.ui.run;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.picture.shapes.NumberFormats;
 import dev.vitrine.recording.Recording;
-import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.panel.RunSlider.Mark;
 import dev.vitrine.ui.panel.TimeBar.Run;
 import dev.vitrine.ui.run.Branch.Origin;

@@ -4,12 +4,12 @@ import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.output.OutputKind;
+import dev.vitrine.picture.shapes.NumberFormats;
 import dev.vitrine.recording.Recording;
 import dev.vitrine.recording.RecordingFile;
 import dev.vitrine.ui.common.Commands;
 import dev.vitrine.ui.common.FilePrompt;
 import dev.vitrine.ui.common.Notifications;
-import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.model.Futures;
 
 import javafx.application.Platform;

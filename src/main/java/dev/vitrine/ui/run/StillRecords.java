@@ -1,10 +1,10 @@
 package dev.vitrine.ui.run;
 
 import dev.vitrine.live.ClusterException;
+import dev.vitrine.picture.scene.RecordContents;
+import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.run.LogRange;
 import dev.vitrine.run.RunData;
-import dev.vitrine.ui.draw.Drawing;
-import dev.vitrine.ui.stage.content.RecordContents;
 import dev.vitrine.ui.view.logs.StageRecords;
 
 import java.time.Duration;

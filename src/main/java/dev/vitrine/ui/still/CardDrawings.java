@@ -1,10 +1,10 @@
 package dev.vitrine.ui.still;
 
 import dev.vitrine.lesson.Lesson;
+import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.DrawingInput;
 import dev.vitrine.ui.course.CardPictures;
 import dev.vitrine.ui.course.StageRecordings;
-import dev.vitrine.ui.draw.Drawing;
-import dev.vitrine.ui.draw.DrawingInput;
 import dev.vitrine.ui.draw.FontMeasure;
 import dev.vitrine.ui.draw.HeadlessDrawing;
 import dev.vitrine.ui.theme.Theme;

@@ -1,15 +1,15 @@
 package dev.vitrine.ui.still;
 
 import dev.vitrine.lesson.Sign;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.DrawnElement.Role;
+import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.projection.snapshot.Subject;
-import dev.vitrine.ui.draw.Box;
-import dev.vitrine.ui.draw.Drawing;
-import dev.vitrine.ui.draw.DrawnElement;
-import dev.vitrine.ui.draw.DrawnElement.Role;
-import dev.vitrine.ui.draw.SignMeaning;
 
 import org.jspecify.annotations.Nullable;
 

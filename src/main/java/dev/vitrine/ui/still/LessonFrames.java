@@ -1,5 +1,7 @@
 package dev.vitrine.ui.still;
 
+import dev.vitrine.picture.scene.RecordContents;
+import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.player.Player;
 import dev.vitrine.player.RightSide;
 import dev.vitrine.projection.snapshot.Snapshot;
@@ -10,12 +12,10 @@ import dev.vitrine.run.RunData;
 import dev.vitrine.ui.course.LessonLayout;
 // thread.
 import dev.vitrine.ui.course.StepReplay;
-import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.film.RunPart;
 import dev.vitrine.ui.run.RunSpan;
 import dev.vitrine.ui.run.StillRecords;
-import dev.vitrine.ui.stage.content.RecordContents;
 import dev.vitrine.ui.web.PageFormat;
 
 import org.jspecify.annotations.Nullable;

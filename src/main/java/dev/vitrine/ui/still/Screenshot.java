@@ -1,6 +1,6 @@
 package dev.vitrine.ui.still;
 
-import dev.vitrine.ui.draw.Box;
+import dev.vitrine.picture.shapes.Box;
 
 import org.jspecify.annotations.Nullable;
 

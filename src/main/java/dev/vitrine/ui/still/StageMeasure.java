@@ -1,11 +1,11 @@
 package dev.vitrine.ui.still;
 
-import dev.vitrine.ui.draw.Box;
-import dev.vitrine.ui.draw.Drawing;
-import dev.vitrine.ui.draw.DrawnElement;
-import dev.vitrine.ui.draw.DrawnElement.Role;
-import dev.vitrine.ui.draw.LayoutFaults;
-import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.DrawnElement.Role;
+import dev.vitrine.picture.shapes.LayoutFaults;
+import dev.vitrine.picture.shapes.Shape;
 
 import org.jspecify.annotations.Nullable;
 

@@ -3,6 +3,10 @@ package dev.vitrine.ui.theme;
 import atlantafx.base.theme.PrimerDark;
 import atlantafx.base.theme.PrimerLight;
 
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.Palette;
+import dev.vitrine.picture.shapes.Rgb;
+
 import javafx.application.Application;
 import javafx.scene.Scene;
 import javafx.scene.paint.Color;

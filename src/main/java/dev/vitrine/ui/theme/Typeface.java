@@ -1,6 +1,6 @@
 package dev.vitrine.ui.theme;
 
-import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.picture.shapes.TextStyle;
 
 import javafx.scene.text.Font;
 

@@ -1,6 +1,6 @@
 package dev.vitrine.ui.view;
 
-import dev.vitrine.ui.draw.DrawingSource;
+import dev.vitrine.picture.shapes.DrawingSource;
 
 import javafx.scene.Node;
 

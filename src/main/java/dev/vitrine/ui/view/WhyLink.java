@@ -1,6 +1,6 @@
 package dev.vitrine.ui.view;
 
-import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.picture.shapes.DrawnElement;
 
 /// The value of an element that explains a change when it is clicked.
 ///

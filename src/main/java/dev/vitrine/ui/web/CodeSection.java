@@ -6,9 +6,9 @@ import dev.vitrine.lesson.CodeExample;
 import dev.vitrine.lesson.CodePage;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Reference;
+import dev.vitrine.picture.scene.NamedElements;
 import dev.vitrine.ui.handout.Html;
 import dev.vitrine.ui.model.CodeText;
-import dev.vitrine.ui.stage.content.NamedElements;
 
 import java.util.List;
 

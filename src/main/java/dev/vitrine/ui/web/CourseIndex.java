@@ -8,7 +8,7 @@ import dev.vitrine.lesson.file.Course;
 import dev.vitrine.lesson.file.CourseQuestion;
 import dev.vitrine.lesson.file.Glossary;
 import dev.vitrine.lesson.file.LessonLibrary;
-import dev.vitrine.ui.draw.Drawing;
+import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.ui.handout.Html;
 import dev.vitrine.ui.handout.Sheet;
 import dev.vitrine.ui.model.Catalogue;

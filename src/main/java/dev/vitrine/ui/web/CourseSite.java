@@ -2,7 +2,7 @@ package dev.vitrine.ui.web;
 
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.LessonLibrary;
-import dev.vitrine.ui.draw.Drawing;
+import dev.vitrine.picture.shapes.Drawing;
 
 import org.jspecify.annotations.Nullable;
 

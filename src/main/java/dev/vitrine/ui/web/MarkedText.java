@@ -4,10 +4,10 @@ import dev.vitrine.lesson.GlossaryTerm;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.file.Glossary;
 import dev.vitrine.lesson.file.Glossary.Mention;
+import dev.vitrine.picture.scene.NamedElements;
 import dev.vitrine.ui.glossary.Marks;
 import dev.vitrine.ui.handout.Html;
 import dev.vitrine.ui.model.EntryText;
-import dev.vitrine.ui.stage.content.NamedElements;
 
 import java.util.HashSet;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.vitrine.ui.web;
 
-import dev.vitrine.ui.draw.Shape;
-import dev.vitrine.ui.theme.Ink;
-import dev.vitrine.ui.theme.Palette;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.Palette;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.Tint;
 import dev.vitrine.ui.theme.Theme;
-import dev.vitrine.ui.theme.Tint;
 
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -3,14 +3,14 @@ package dev.vitrine.ui.web;
 import static dev.vitrine.text.Texts.say;
 // of its shapes.
 
-import dev.vitrine.ui.draw.Box;
-import dev.vitrine.ui.draw.Drawing;
-import dev.vitrine.ui.draw.DrawnElement;
-import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.Tint;
 import dev.vitrine.ui.draw.SvgPainter;
 import dev.vitrine.ui.handout.Html;
-import dev.vitrine.ui.theme.Ink;
-import dev.vitrine.ui.theme.Tint;
 
 import org.jspecify.annotations.Nullable;
 

@@ -2,6 +2,12 @@ package dev.vitrine.ui.web;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.picture.StageLayout;
+import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.DrawingInput;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.NumberFormats;
+import dev.vitrine.picture.shapes.RecordHighlight;
 import dev.vitrine.projection.snapshot.ClusterChange;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.ActivityLine;
@@ -10,20 +16,14 @@ import dev.vitrine.recording.RecordingWithoutContents;
 import dev.vitrine.run.RecordedMoment;
 import dev.vitrine.run.RecordedRun;
 import dev.vitrine.text.Texts;
-import dev.vitrine.ui.draw.Drawing;
-import dev.vitrine.ui.draw.DrawingInput;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.draw.FontMeasure;
 import dev.vitrine.ui.draw.HeadlessDrawing;
-import dev.vitrine.ui.draw.NumberFormats;
-import dev.vitrine.ui.draw.RecordHighlight;
 import dev.vitrine.ui.film.RunPart;
 import dev.vitrine.ui.handout.Figure;
 import dev.vitrine.ui.handout.Html;
 import dev.vitrine.ui.handout.Sheet;
 import dev.vitrine.ui.run.StillRecords;
-import dev.vitrine.ui.stage.StageLayout;
-import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Theme;
 import dev.vitrine.ui.web.RunMarks.Mark;
 

@@ -1,14 +1,14 @@
 package dev.vitrine.ui.web;
 
-import dev.vitrine.ui.draw.Box;
-import dev.vitrine.ui.draw.Drawing;
-import dev.vitrine.ui.draw.DrawingAction;
-import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.picture.scene.NamedElements;
+import dev.vitrine.picture.scene.Pulsing;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.DrawingAction;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.words.ShownQuestion;
 import dev.vitrine.ui.handout.Html;
-import dev.vitrine.ui.model.ShownQuestion;
-import dev.vitrine.ui.stage.content.NamedElements;
-import dev.vitrine.ui.stage.content.Pulsing;
-import dev.vitrine.ui.theme.Ink;
 
 import org.jspecify.annotations.Nullable;
 // question, and the rings that

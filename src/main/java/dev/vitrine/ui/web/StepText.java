@@ -6,6 +6,8 @@ import dev.vitrine.lesson.Challenge;
 import dev.vitrine.lesson.ChangeableSetting;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.ShownNames;
+import dev.vitrine.picture.scene.NamedElements;
+import dev.vitrine.picture.words.ShownQuestion;
 import dev.vitrine.player.Turn;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.tools.CommandOutput;
@@ -16,8 +18,6 @@ import dev.vitrine.ui.model.ChallengeModel;
 import dev.vitrine.ui.model.DiagnosisCount;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.SettingText;
-import dev.vitrine.ui.model.ShownQuestion;
-import dev.vitrine.ui.stage.content.NamedElements;
 
 import java.util.List;
 import java.util.Map;

@@ -14,6 +14,8 @@ import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.live.SaslConfig;
 import dev.vitrine.run.ClusterSetup;
 import dev.vitrine.security.PlainUsers;
+import dev.vitrine.setup.PropertiesFile;
+import dev.vitrine.setup.ServerProperties;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

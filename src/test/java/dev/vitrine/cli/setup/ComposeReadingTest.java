@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.vitrine.failure.CommandException;
 import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.run.ClusterSetup;
+import dev.vitrine.setup.EnvFile;
+import dev.vitrine.setup.Interpolation;
+import dev.vitrine.setup.PropertiesFile;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -9,6 +9,7 @@ import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.lesson.file.LessonReader;
 import dev.vitrine.lesson.search.SearchIndex;
 import dev.vitrine.live.OperatingSystem;
+import dev.vitrine.picture.CardPicture;
 import dev.vitrine.ui.Fx;
 import dev.vitrine.ui.PictureRecorder;
 import dev.vitrine.ui.course.CardPictures;
@@ -20,7 +21,6 @@ import dev.vitrine.ui.model.Catalogue.Part;
 import dev.vitrine.ui.model.Catalogue.Progress;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.panel.PanelStyles;
-import dev.vitrine.ui.stage.CardPicture;
 import dev.vitrine.ui.theme.Theme;
 
 import javafx.beans.property.ObjectProperty;

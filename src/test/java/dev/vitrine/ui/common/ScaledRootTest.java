@@ -2,8 +2,8 @@ package dev.vitrine.ui.common;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.picture.shapes.TextStyle;
 import dev.vitrine.ui.Fx;
-import dev.vitrine.ui.draw.TextStyle;
 
 import javafx.scene.Scene;
 import javafx.scene.layout.Pane;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.Released;
 import dev.vitrine.lesson.file.AnswerSheet;
-import dev.vitrine.ui.grid.ZoomLevel;
+import dev.vitrine.picture.scene.ZoomLevel;
 import dev.vitrine.ui.model.Catalogue.Progress;
 
 import org.junit.jupiter.api.Test;

@@ -9,11 +9,11 @@ import dev.vitrine.lesson.Measure;
 import dev.vitrine.lesson.expression.Conditions;
 import dev.vitrine.lesson.expression.Function;
 import dev.vitrine.lesson.expression.ParsedExpression;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.DrawingInput;
+import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.projection.snapshot.Snapshot;
-import dev.vitrine.ui.draw.Box;
-import dev.vitrine.ui.draw.Drawing;
-import dev.vitrine.ui.draw.DrawingInput;
-import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.theme.Theme;
 
 import org.junit.jupiter.api.Test;

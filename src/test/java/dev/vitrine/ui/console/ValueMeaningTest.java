@@ -5,16 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.ViewDirective.Target;
+import dev.vitrine.picture.scene.StageAnswers;
+import dev.vitrine.picture.scene.StageOptions;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.DrawnElement.Role;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.tools.OutputReader;
 import dev.vitrine.tools.OutputValue;
 import dev.vitrine.tools.OutputValue.Field;
 import dev.vitrine.tools.ToolCommand;
-import dev.vitrine.ui.draw.Box;
-import dev.vitrine.ui.draw.DrawnElement;
-import dev.vitrine.ui.draw.DrawnElement.Role;
-import dev.vitrine.ui.stage.content.StageAnswers;
-import dev.vitrine.ui.stage.content.StageOptions;
 
 import org.junit.jupiter.api.Test;
 

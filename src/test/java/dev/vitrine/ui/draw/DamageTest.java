@@ -2,8 +2,10 @@ package dev.vitrine.ui.draw;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.vitrine.ui.theme.Ink;
-import dev.vitrine.ui.theme.Tint;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.Tint;
 
 import org.junit.jupiter.api.Test;
 

@@ -2,10 +2,13 @@ package dev.vitrine.ui.draw;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.Tint;
 import dev.vitrine.ui.Fx;
-import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Theme;
-import dev.vitrine.ui.theme.Tint;
 
 import javafx.scene.canvas.Canvas;
 import javafx.scene.image.WritableImage;

@@ -2,6 +2,8 @@ package dev.vitrine.ui.draw;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.picture.shapes.Box;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -9,10 +9,10 @@ import dev.vitrine.lesson.Exercise;
 import dev.vitrine.lesson.expression.Results.Finding;
 import dev.vitrine.lesson.expression.Results.Item;
 import dev.vitrine.lesson.expression.Results.Kind;
+import dev.vitrine.picture.frames.topics.Findings.Alike;
+import dev.vitrine.picture.frames.topics.Findings.Committed;
+import dev.vitrine.picture.frames.topics.Findings.Records;
 import dev.vitrine.projection.snapshot.Snapshot.Lag;
-import dev.vitrine.ui.flow.Findings.Alike;
-import dev.vitrine.ui.flow.Findings.Committed;
-import dev.vitrine.ui.flow.Findings.Records;
 
 import org.junit.jupiter.api.Test;
 

@@ -1,10 +1,10 @@
 package dev.vitrine.ui.gallery;
 
+import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.DrawingInput;
+import dev.vitrine.picture.shapes.DrawingSource;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.Fx;
-import dev.vitrine.ui.draw.Drawing;
-import dev.vitrine.ui.draw.DrawingInput;
-import dev.vitrine.ui.draw.DrawingSource;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.draw.FontMeasure;
 import dev.vitrine.ui.theme.Theme;

@@ -2,9 +2,9 @@ package dev.vitrine.ui.gallery;
 
 import dev.vitrine.event.Event.LogTransaction;
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.run.RecordRow;
-import dev.vitrine.ui.stage.content.RecordContents;
 import dev.vitrine.workload.ledger.GroupPosition;
 import dev.vitrine.workload.ledger.LedgerEntry;
 import dev.vitrine.workload.ledger.LedgerState;

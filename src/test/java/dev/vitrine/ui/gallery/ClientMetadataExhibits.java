@@ -1,8 +1,8 @@
 package dev.vitrine.ui.gallery;
 
 import dev.vitrine.event.Event;
+import dev.vitrine.picture.StageLayout;
 import dev.vitrine.projection.snapshot.Subject;
-import dev.vitrine.ui.stage.StageLayout;
 
 import java.util.List;
 import java.util.Map;

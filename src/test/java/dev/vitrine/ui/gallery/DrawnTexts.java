@@ -2,15 +2,15 @@ package dev.vitrine.ui.gallery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.DrawingInput;
+import dev.vitrine.picture.shapes.DrawingSource;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.LayoutFaults;
+import dev.vitrine.picture.shapes.RecordHighlight;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.Fx;
-import dev.vitrine.ui.draw.Drawing;
-import dev.vitrine.ui.draw.DrawingInput;
-import dev.vitrine.ui.draw.DrawingSource;
-import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.FontMeasure;
-import dev.vitrine.ui.draw.LayoutFaults;
-import dev.vitrine.ui.draw.RecordHighlight;
 import dev.vitrine.ui.theme.Theme;
 
 import org.jspecify.annotations.Nullable;

@@ -2,14 +2,14 @@ package dev.vitrine.ui.gallery;
 
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.lesson.Lesson;
+import dev.vitrine.picture.StageLayout;
+import dev.vitrine.picture.scene.Outlook;
+import dev.vitrine.picture.scene.StepNeeds;
+import dev.vitrine.picture.scene.ZoomLevel;
+import dev.vitrine.picture.shapes.DrawingSource;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Subject;
-import dev.vitrine.ui.draw.DrawingSource;
 import dev.vitrine.ui.draw.Picture;
-import dev.vitrine.ui.grid.ZoomLevel;
-import dev.vitrine.ui.stage.StageLayout;
-import dev.vitrine.ui.stage.content.Outlook;
-import dev.vitrine.ui.stage.content.StepNeeds;
 import dev.vitrine.ui.theme.Theme;
 
 import javafx.scene.image.Image;

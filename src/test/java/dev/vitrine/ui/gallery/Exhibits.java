@@ -5,9 +5,9 @@ import dev.vitrine.event.Event.EpochStart;
 import dev.vitrine.event.Event.GroupMember;
 import dev.vitrine.event.Reason;
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.picture.StageLayout;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.film.DatedStage;
-import dev.vitrine.ui.stage.StageLayout;
 
 import org.jspecify.annotations.Nullable;
 

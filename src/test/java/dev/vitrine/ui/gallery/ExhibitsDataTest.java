@@ -3,15 +3,15 @@ package dev.vitrine.ui.gallery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.Generated;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.DrawingInput;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.LayoutFaults;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.TextMeasure;
 import dev.vitrine.ui.Fx;
-import dev.vitrine.ui.draw.Box;
-import dev.vitrine.ui.draw.Drawing;
-import dev.vitrine.ui.draw.DrawingInput;
 import dev.vitrine.ui.draw.DrawingView;
-import dev.vitrine.ui.draw.DrawnElement;
-import dev.vitrine.ui.draw.LayoutFaults;
-import dev.vitrine.ui.draw.Shape;
-import dev.vitrine.ui.draw.TextMeasure;
 import dev.vitrine.ui.theme.Theme;
 
 import org.junit.jupiter.api.Tag;

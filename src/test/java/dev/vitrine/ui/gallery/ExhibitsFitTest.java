@@ -2,12 +2,12 @@ package dev.vitrine.ui.gallery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.LayoutFaults;
+import dev.vitrine.picture.shapes.LayoutFaults.Fault;
+import dev.vitrine.picture.shapes.LayoutFaults.Kind;
 import dev.vitrine.ui.Enlarging;
 import dev.vitrine.ui.Fx;
-import dev.vitrine.ui.draw.Drawing;
-import dev.vitrine.ui.draw.LayoutFaults;
-import dev.vitrine.ui.draw.LayoutFaults.Fault;
-import dev.vitrine.ui.draw.LayoutFaults.Kind;
 import dev.vitrine.ui.still.StageMeasure;
 
 import org.junit.jupiter.api.Test;

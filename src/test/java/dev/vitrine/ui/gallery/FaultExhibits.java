@@ -2,7 +2,7 @@ package dev.vitrine.ui.gallery;
 
 import dev.vitrine.event.Event;
 import dev.vitrine.event.Event.Ending;
-import dev.vitrine.ui.grid.ZoomLevel;
+import dev.vitrine.picture.scene.ZoomLevel;
 
 import java.util.List;
 

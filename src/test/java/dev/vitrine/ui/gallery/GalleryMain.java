@@ -1,7 +1,7 @@
 package dev.vitrine.ui.gallery;
 
+import dev.vitrine.picture.StageLayout;
 import dev.vitrine.ui.draw.DrawingView;
-import dev.vitrine.ui.stage.StageLayout;
 import dev.vitrine.ui.theme.Styles;
 import dev.vitrine.ui.theme.Theme;
 

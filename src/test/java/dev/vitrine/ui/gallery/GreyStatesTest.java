@@ -3,16 +3,16 @@ package dev.vitrine.ui.gallery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.event.Event;
+import dev.vitrine.picture.StageLayout;
+import dev.vitrine.picture.scene.ZoomLevel;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.DrawingInput;
+import dev.vitrine.picture.shapes.Ink;
 import dev.vitrine.ui.Fx;
-import dev.vitrine.ui.draw.Box;
-import dev.vitrine.ui.draw.Drawing;
-import dev.vitrine.ui.draw.DrawingInput;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.draw.FontMeasure;
 import dev.vitrine.ui.draw.Picture;
-import dev.vitrine.ui.grid.ZoomLevel;
-import dev.vitrine.ui.stage.StageLayout;
-import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Theme;
 
 import org.junit.jupiter.params.ParameterizedTest;

@@ -10,11 +10,11 @@ import dev.vitrine.event.TopicPartition;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Sign;
+import dev.vitrine.picture.scene.NamedElements;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.projection.snapshot.Snapshot.Range;
 import dev.vitrine.projection.snapshot.Subject;
-import dev.vitrine.ui.draw.Box;
-import dev.vitrine.ui.draw.DrawnElement;
-import dev.vitrine.ui.stage.content.NamedElements;
 
 import org.junit.jupiter.api.Test;
 

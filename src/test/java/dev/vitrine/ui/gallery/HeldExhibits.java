@@ -1,8 +1,8 @@
 package dev.vitrine.ui.gallery;
 
 import dev.vitrine.event.Event;
+import dev.vitrine.picture.scene.ZoomLevel;
 import dev.vitrine.projection.snapshot.Subject;
-import dev.vitrine.ui.grid.ZoomLevel;
 
 import org.jspecify.annotations.Nullable;
 

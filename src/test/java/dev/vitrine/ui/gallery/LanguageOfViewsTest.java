@@ -4,15 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.Sweep;
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.DrawingInput;
+import dev.vitrine.picture.shapes.DrawingSource;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.text.Language;
 import dev.vitrine.text.Texts;
 import dev.vitrine.ui.Fx;
-import dev.vitrine.ui.draw.Drawing;
-import dev.vitrine.ui.draw.DrawingInput;
-import dev.vitrine.ui.draw.DrawingSource;
-import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.FontMeasure;
-import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.theme.Theme;
 
 import org.junit.jupiter.api.AfterEach;

@@ -2,17 +2,17 @@ package dev.vitrine.ui.gallery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.vitrine.ui.draw.Box;
-import dev.vitrine.ui.draw.Drawing;
-import dev.vitrine.ui.draw.DrawnElement;
-import dev.vitrine.ui.draw.DrawnElement.Role;
-import dev.vitrine.ui.draw.LayoutFaults;
-import dev.vitrine.ui.draw.LayoutFaults.Fault;
-import dev.vitrine.ui.draw.LayoutFaults.Kind;
-import dev.vitrine.ui.draw.Shape;
-import dev.vitrine.ui.draw.TextStyle;
-import dev.vitrine.ui.theme.Ink;
-import dev.vitrine.ui.theme.Tint;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.DrawnElement.Role;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.LayoutFaults;
+import dev.vitrine.picture.shapes.LayoutFaults.Fault;
+import dev.vitrine.picture.shapes.LayoutFaults.Kind;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.picture.shapes.Tint;
 
 import org.junit.jupiter.api.Test;
 

@@ -1,13 +1,13 @@
 package dev.vitrine.ui.gallery;
 
+import dev.vitrine.picture.StageLayout;
+import dev.vitrine.picture.scene.ZoomLevel;
+import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.DrawingInput;
+import dev.vitrine.picture.shapes.DrawingSource;
+import dev.vitrine.picture.shapes.TextMeasure;
 import dev.vitrine.projection.snapshot.Snapshot;
-import dev.vitrine.ui.draw.Drawing;
-import dev.vitrine.ui.draw.DrawingInput;
-import dev.vitrine.ui.draw.DrawingSource;
 import dev.vitrine.ui.draw.DrawingView;
-import dev.vitrine.ui.draw.TextMeasure;
-import dev.vitrine.ui.grid.ZoomLevel;
-import dev.vitrine.ui.stage.StageLayout;
 
 /// The stage during a transition to the next less detailed zoom level, frozen.
 ///

@@ -1,17 +1,17 @@
 package dev.vitrine.ui.gallery;
 
-import static dev.vitrine.ui.draw.NumberFormats.grouped;
+import static dev.vitrine.picture.shapes.NumberFormats.grouped;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.picture.StageLayout;
+import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.projection.snapshot.Snapshot.Lag;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Subject;
-import dev.vitrine.ui.draw.Drawing;
-import dev.vitrine.ui.draw.DrawnElement;
-import dev.vitrine.ui.stage.StageLayout;
 import dev.vitrine.ui.still.StageMeasure;
 
 import org.junit.jupiter.params.ParameterizedTest;

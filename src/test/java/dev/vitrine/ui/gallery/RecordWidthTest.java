@@ -3,9 +3,9 @@ package dev.vitrine.ui.gallery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.lesson.Term;
-import dev.vitrine.ui.draw.Drawing;
-import dev.vitrine.ui.stage.StageLayout;
-import dev.vitrine.ui.stage.content.StageOptions;
+import dev.vitrine.picture.StageLayout;
+import dev.vitrine.picture.scene.StageOptions;
+import dev.vitrine.picture.shapes.Drawing;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

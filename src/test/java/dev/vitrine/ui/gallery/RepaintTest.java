@@ -3,10 +3,10 @@ package dev.vitrine.ui.gallery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.Sweep;
+import dev.vitrine.picture.StageLayout;
 import dev.vitrine.ui.Fx;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.draw.Picture;
-import dev.vitrine.ui.stage.StageLayout;
 import dev.vitrine.ui.theme.Theme;
 
 import javafx.scene.Scene;

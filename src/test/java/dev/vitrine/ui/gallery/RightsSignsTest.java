@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.event.Event;
 import dev.vitrine.event.Reason;
+import dev.vitrine.picture.StageLayout;
 import dev.vitrine.projection.snapshot.Denial;
 import dev.vitrine.projection.snapshot.Rights;
 import dev.vitrine.projection.snapshot.Subject;
-import dev.vitrine.ui.stage.StageLayout;
 import dev.vitrine.ui.view.why.WhyView;
 
 import org.junit.jupiter.api.BeforeEach;

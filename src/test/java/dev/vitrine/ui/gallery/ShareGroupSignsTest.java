@@ -11,12 +11,12 @@ import dev.vitrine.event.Event;
 import dev.vitrine.event.ShareChange;
 import dev.vitrine.event.ShareRange;
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.picture.StageLayout;
+import dev.vitrine.picture.scene.ZoomLevel;
 import dev.vitrine.projection.fold.ShareSpans;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.projection.snapshot.Subject;
-import dev.vitrine.ui.grid.ZoomLevel;
 import dev.vitrine.ui.model.Forms;
-import dev.vitrine.ui.stage.StageLayout;
 import dev.vitrine.ui.view.groups.GroupsView;
 import dev.vitrine.ui.view.why.WhyView;
 

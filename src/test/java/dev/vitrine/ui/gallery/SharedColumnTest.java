@@ -6,11 +6,11 @@ import dev.vitrine.event.Event;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Sign;
+import dev.vitrine.picture.scene.NamedElements;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.projection.snapshot.Subject;
-import dev.vitrine.ui.draw.Box;
-import dev.vitrine.ui.draw.DrawnElement;
-import dev.vitrine.ui.draw.Shape;
-import dev.vitrine.ui.stage.content.NamedElements;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

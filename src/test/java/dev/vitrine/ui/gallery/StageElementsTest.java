@@ -3,13 +3,13 @@ package dev.vitrine.ui.gallery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.Sweep;
-import dev.vitrine.ui.draw.Box;
-import dev.vitrine.ui.draw.Drawing;
-import dev.vitrine.ui.draw.DrawnElement;
-import dev.vitrine.ui.draw.Shape;
-import dev.vitrine.ui.grid.ZoomLevel;
-import dev.vitrine.ui.stage.StageLayout;
-import dev.vitrine.ui.theme.Palette;
+import dev.vitrine.picture.StageLayout;
+import dev.vitrine.picture.scene.ZoomLevel;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.Palette;
+import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.ui.theme.Theme;
 import dev.vitrine.ui.view.View;
 

@@ -3,8 +3,8 @@ package dev.vitrine.ui.gallery;
 import dev.vitrine.event.Event;
 import dev.vitrine.event.Event.GroupMember;
 import dev.vitrine.event.TopicPartition;
-import dev.vitrine.ui.grid.ZoomLevel;
-import dev.vitrine.ui.stage.StageLayout;
+import dev.vitrine.picture.StageLayout;
+import dev.vitrine.picture.scene.ZoomLevel;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,9 +1,9 @@
 package dev.vitrine.ui.gallery;
 
 import dev.vitrine.event.Event;
+import dev.vitrine.picture.shapes.DrawingSource;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Subject;
-import dev.vitrine.ui.draw.DrawingSource;
 import dev.vitrine.ui.view.timeline.TimelineView;
 
 import org.jspecify.annotations.Nullable;

@@ -2,15 +2,15 @@ package dev.vitrine.ui.gallery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.DrawingSource.Gesture;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.Fx;
-import dev.vitrine.ui.draw.Box;
-import dev.vitrine.ui.draw.Drawing;
-import dev.vitrine.ui.draw.DrawingSource.Gesture;
-import dev.vitrine.ui.draw.DrawnElement;
-import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.SvgPainter;
-import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Theme;
 import dev.vitrine.ui.view.timeline.TimelineView;
 

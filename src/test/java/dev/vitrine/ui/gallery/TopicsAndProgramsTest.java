@@ -4,15 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.event.Event;
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.picture.frames.topics.Findings;
+import dev.vitrine.picture.frames.topics.FlowLayout;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.LayoutFaults;
+import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.projection.snapshot.SnapshotLimits;
 import dev.vitrine.projection.snapshot.Subject;
-import dev.vitrine.ui.draw.Box;
-import dev.vitrine.ui.draw.Drawing;
-import dev.vitrine.ui.draw.DrawnElement;
-import dev.vitrine.ui.draw.LayoutFaults;
-import dev.vitrine.ui.draw.Shape;
-import dev.vitrine.ui.flow.Findings;
-import dev.vitrine.ui.flow.FlowLayout;
 import dev.vitrine.ui.theme.Theme;
 
 import org.junit.jupiter.api.Test;

@@ -2,12 +2,12 @@ package dev.vitrine.ui.gallery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.vitrine.ui.draw.Drawing;
-import dev.vitrine.ui.draw.DrawingInput;
+import dev.vitrine.picture.StageLayout;
+import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.DrawingInput;
+import dev.vitrine.picture.shapes.RecordHighlight;
+import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.ui.draw.DrawingView;
-import dev.vitrine.ui.draw.RecordHighlight;
-import dev.vitrine.ui.draw.Shape;
-import dev.vitrine.ui.stage.StageLayout;
 import dev.vitrine.ui.theme.Theme;
 
 import org.junit.jupiter.api.Test;

@@ -2,8 +2,8 @@ package dev.vitrine.ui.gallery;
 
 import dev.vitrine.event.Event;
 import dev.vitrine.live.RequestResponse;
+import dev.vitrine.picture.shapes.DrawingSource;
 import dev.vitrine.projection.snapshot.Subject;
-import dev.vitrine.ui.draw.DrawingSource;
 import dev.vitrine.ui.view.wire.WireSide;
 import dev.vitrine.ui.view.wire.WireView;
 

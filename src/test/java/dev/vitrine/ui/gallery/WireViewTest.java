@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.event.Event;
 import dev.vitrine.live.RequestResponse;
+import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.DrawingSource.Gesture;
+import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.text.Language;
 import dev.vitrine.text.Texts;
-import dev.vitrine.ui.draw.Drawing;
-import dev.vitrine.ui.draw.DrawingSource.Gesture;
-import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.view.wire.WireSide;
 import dev.vitrine.ui.view.wire.WireView;
 

@@ -1,5 +1,6 @@
 package dev.vitrine.ui.model;
 
+import dev.vitrine.picture.words.Detail;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.gallery.Exhibit;
 import dev.vitrine.ui.gallery.Exhibits;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.event.Event;
 import dev.vitrine.fault.Fault;
+import dev.vitrine.picture.words.Detail;
 import dev.vitrine.projection.Projector;
 
 import org.junit.jupiter.api.Test;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.event.Event;
 import dev.vitrine.event.Reason;
+import dev.vitrine.picture.StageLayout;
 import dev.vitrine.projection.Projector;
 import dev.vitrine.projection.snapshot.Metrics.Second;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Subject;
-import dev.vitrine.ui.stage.StageLayout;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

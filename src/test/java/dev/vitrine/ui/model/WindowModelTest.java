@@ -6,6 +6,8 @@ import dev.vitrine.event.Event;
 import dev.vitrine.event.Event.EpochStart;
 import dev.vitrine.event.Reason;
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.picture.shapes.NumberFormats;
+import dev.vitrine.picture.words.Detail;
 import dev.vitrine.projection.Projector;
 import dev.vitrine.projection.snapshot.ReplicaViews;
 import dev.vitrine.projection.snapshot.Snapshot;
@@ -13,7 +15,6 @@ import dev.vitrine.projection.snapshot.Snapshot.ActivityLine;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.Fx;
-import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.gallery.Exhibit;
 import dev.vitrine.ui.gallery.Exhibits;
 

@@ -2,6 +2,8 @@ package dev.vitrine.ui.panel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.picture.words.ShownQuestion;
+import dev.vitrine.picture.words.ShownQuestion.Choice;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.Fx;
 import dev.vitrine.ui.glossary.GlossaryPanel;
@@ -12,8 +14,6 @@ import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Check;
 import dev.vitrine.ui.model.LessonModel.Prompt;
 import dev.vitrine.ui.model.LessonModel.Verdict;
-import dev.vitrine.ui.model.ShownQuestion;
-import dev.vitrine.ui.model.ShownQuestion.Choice;
 import dev.vitrine.ui.theme.Theme;
 
 import javafx.beans.property.SimpleBooleanProperty;

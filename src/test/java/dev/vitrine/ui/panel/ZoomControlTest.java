@@ -2,12 +2,12 @@ package dev.vitrine.ui.panel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.picture.StageLayout;
+import dev.vitrine.picture.scene.ZoomLevel;
 import dev.vitrine.ui.Fx;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.gallery.Exhibit;
 import dev.vitrine.ui.gallery.Exhibits;
-import dev.vitrine.ui.grid.ZoomLevel;
-import dev.vitrine.ui.stage.StageLayout;
 
 import javafx.scene.Scene;
 import javafx.scene.control.Button;

@@ -5,10 +5,10 @@ import static dev.vitrine.run.RecordedLogs.record;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.picture.words.TransactionPart;
 import dev.vitrine.run.RecordPlace;
 import dev.vitrine.run.RecordQuery;
 import dev.vitrine.run.RecordedLogs;
-import dev.vitrine.ui.model.TransactionPart;
 import dev.vitrine.ui.view.logs.LogPort;
 import dev.vitrine.ui.view.logs.RecordFateText;
 

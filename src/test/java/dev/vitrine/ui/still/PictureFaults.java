@@ -1,6 +1,6 @@
 package dev.vitrine.ui.still;
 
-import dev.vitrine.ui.draw.Drawing;
+import dev.vitrine.picture.shapes.Drawing;
 
 import java.util.ArrayList;
 import java.util.Collection;

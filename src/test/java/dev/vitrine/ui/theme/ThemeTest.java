@@ -2,6 +2,9 @@ package dev.vitrine.ui.theme;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.Palette;
+
 import javafx.scene.paint.Color;
 
 import org.junit.jupiter.params.ParameterizedTest;

@@ -3,14 +3,14 @@ package dev.vitrine.ui.view.charts;
 import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.NumberFormats;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.picture.shapes.Tint;
 import dev.vitrine.projection.snapshot.Metrics.Second;
-import dev.vitrine.ui.draw.Box;
-import dev.vitrine.ui.draw.DrawnElement;
-import dev.vitrine.ui.draw.NumberFormats;
-import dev.vitrine.ui.draw.Shape;
-import dev.vitrine.ui.draw.TextStyle;
-import dev.vitrine.ui.theme.Ink;
-import dev.vitrine.ui.theme.Tint;
 import dev.vitrine.ui.view.TextCanvas;
 import dev.vitrine.ui.view.WhyLink;
 

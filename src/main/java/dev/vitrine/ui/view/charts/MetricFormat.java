@@ -1,8 +1,8 @@
 package dev.vitrine.ui.view.charts;
 
+import dev.vitrine.picture.shapes.NumberFormats;
 import dev.vitrine.projection.snapshot.Metrics.Metric;
 import dev.vitrine.text.Texts;
-import dev.vitrine.ui.draw.NumberFormats;
 
 import java.util.Locale;
 

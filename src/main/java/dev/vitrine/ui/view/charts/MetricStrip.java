@@ -2,16 +2,16 @@ package dev.vitrine.ui.view.charts;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.DrawingInput;
+import dev.vitrine.picture.shapes.DrawingSource;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.TextMeasure;
+import dev.vitrine.picture.shapes.TextStyle;
 import dev.vitrine.projection.snapshot.Metrics.Metric;
 import dev.vitrine.projection.snapshot.Snapshot;
-import dev.vitrine.ui.draw.Box;
-import dev.vitrine.ui.draw.Drawing;
-import dev.vitrine.ui.draw.DrawingInput;
-import dev.vitrine.ui.draw.DrawingSource;
-import dev.vitrine.ui.draw.DrawnElement;
-import dev.vitrine.ui.draw.TextMeasure;
-import dev.vitrine.ui.draw.TextStyle;
-import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.view.TextCanvas;
 import dev.vitrine.ui.view.WhyLink;
 

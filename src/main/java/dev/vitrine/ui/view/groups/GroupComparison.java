@@ -2,11 +2,11 @@ package dev.vitrine.ui.view.groups;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.picture.frames.charts.GroupsSideBySide;
+import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.DrawingInput;
+import dev.vitrine.picture.shapes.TextMeasure;
 import dev.vitrine.projection.snapshot.Snapshot;
-import dev.vitrine.ui.draw.Drawing;
-import dev.vitrine.ui.draw.DrawingInput;
-import dev.vitrine.ui.draw.TextMeasure;
-import dev.vitrine.ui.stage.chart.GroupsSideBySide;
 import dev.vitrine.ui.view.View;
 
 import java.util.List;

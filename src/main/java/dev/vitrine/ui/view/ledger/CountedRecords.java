@@ -1,6 +1,6 @@
 package dev.vitrine.ui.view.ledger;
 
-import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.workload.ledger.RecordFate;
 import dev.vitrine.workload.ledger.RecordStatus;
 

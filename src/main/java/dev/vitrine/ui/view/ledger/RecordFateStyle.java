@@ -2,9 +2,9 @@ package dev.vitrine.ui.view.ledger;
 
 import static dev.vitrine.text.Texts.say;
 
-import dev.vitrine.ui.draw.Shape.Look;
-import dev.vitrine.ui.theme.Ink;
-import dev.vitrine.ui.theme.Tint;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.Shape.Look;
+import dev.vitrine.picture.shapes.Tint;
 import dev.vitrine.workload.ledger.RecordStatus;
 
 /// The look and the text of a record status. No two differ by colour alone.

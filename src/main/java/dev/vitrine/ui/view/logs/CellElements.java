@@ -2,19 +2,19 @@ package dev.vitrine.ui.view.logs;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.picture.logs.Cell;
+import dev.vitrine.picture.logs.LogRow;
+import dev.vitrine.picture.logs.RecordLink;
+import dev.vitrine.picture.logs.RecordState;
+import dev.vitrine.picture.logs.ReplicaRole;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.NumberFormats;
+import dev.vitrine.picture.words.TransactionPart;
 import dev.vitrine.projection.snapshot.Snapshot.Ghost;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.run.RecordRow;
-import dev.vitrine.ui.draw.Box;
-import dev.vitrine.ui.draw.DrawingBuilder;
-import dev.vitrine.ui.draw.DrawnElement;
-import dev.vitrine.ui.draw.NumberFormats;
-import dev.vitrine.ui.log.Cell;
-import dev.vitrine.ui.log.LogRow;
-import dev.vitrine.ui.log.RecordLink;
-import dev.vitrine.ui.log.RecordState;
-import dev.vitrine.ui.log.ReplicaRole;
-import dev.vitrine.ui.model.TransactionPart;
 
 /// Describes the cells of one replica for the mouse and for screen readers.
 record CellElements(DrawingBuilder drawing, LogRow row, RecordFateText fates) {

@@ -2,18 +2,18 @@ package dev.vitrine.ui.view.logs;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.picture.logs.OffsetWindow;
+import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.DrawingInput;
+import dev.vitrine.picture.shapes.DrawingSource;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.TextMeasure;
+import dev.vitrine.picture.shapes.Tint;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.projection.snapshot.Subject;
-import dev.vitrine.ui.draw.Drawing;
-import dev.vitrine.ui.draw.DrawingBuilder;
-import dev.vitrine.ui.draw.DrawingInput;
-import dev.vitrine.ui.draw.DrawingSource;
-import dev.vitrine.ui.draw.TextMeasure;
-import dev.vitrine.ui.log.OffsetWindow;
-import dev.vitrine.ui.theme.Ink;
-import dev.vitrine.ui.theme.Tint;
 
 import org.jspecify.annotations.Nullable;
 

@@ -2,22 +2,22 @@ package dev.vitrine.ui.view.logs;
 
 import static dev.vitrine.text.Texts.say;
 
-import dev.vitrine.ui.draw.Box;
-import dev.vitrine.ui.draw.DrawingBuilder;
-import dev.vitrine.ui.draw.TextStyle;
-import dev.vitrine.ui.log.Cell;
-import dev.vitrine.ui.log.LogDrawing;
-import dev.vitrine.ui.log.LogRecords;
-import dev.vitrine.ui.log.LogRow;
-import dev.vitrine.ui.log.LogTrack;
-import dev.vitrine.ui.log.OffsetWindow;
-import dev.vitrine.ui.log.RecordState;
-import dev.vitrine.ui.log.Signs;
-import dev.vitrine.ui.log.StoredBatch;
-import dev.vitrine.ui.model.TransactionPart;
-import dev.vitrine.ui.theme.Ink;
-import dev.vitrine.ui.theme.Palette;
-import dev.vitrine.ui.theme.Tint;
+import dev.vitrine.picture.logs.Cell;
+import dev.vitrine.picture.logs.LogDrawing;
+import dev.vitrine.picture.logs.LogRecords;
+import dev.vitrine.picture.logs.LogRow;
+import dev.vitrine.picture.logs.LogTrack;
+import dev.vitrine.picture.logs.OffsetWindow;
+import dev.vitrine.picture.logs.RecordState;
+import dev.vitrine.picture.logs.Signs;
+import dev.vitrine.picture.logs.StoredBatch;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.Palette;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.picture.words.TransactionPart;
 import dev.vitrine.ui.view.logs.ReplicaComparison.Row;
 
 import org.jspecify.annotations.Nullable;

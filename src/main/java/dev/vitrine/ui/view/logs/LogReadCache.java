@@ -1,11 +1,11 @@
 package dev.vitrine.ui.view.logs;
 
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.picture.logs.LogRecords;
 import dev.vitrine.projection.snapshot.Snapshot.Ghost;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.run.LogRange;
 import dev.vitrine.run.RecordRow;
-import dev.vitrine.ui.log.LogRecords;
 import dev.vitrine.ui.model.Futures;
 import dev.vitrine.workload.ledger.RecordFate;
 

@@ -2,19 +2,19 @@ package dev.vitrine.ui.view.logs;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.picture.logs.OffsetWindow;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.DrawingInput;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.RecordHighlight;
+import dev.vitrine.picture.shapes.TextMeasure;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.picture.shapes.Tint;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Subject;
-import dev.vitrine.ui.draw.Box;
-import dev.vitrine.ui.draw.Drawing;
-import dev.vitrine.ui.draw.DrawingBuilder;
-import dev.vitrine.ui.draw.DrawingInput;
-import dev.vitrine.ui.draw.DrawnElement;
-import dev.vitrine.ui.draw.RecordHighlight;
-import dev.vitrine.ui.draw.TextMeasure;
-import dev.vitrine.ui.draw.TextStyle;
-import dev.vitrine.ui.log.OffsetWindow;
-import dev.vitrine.ui.theme.Ink;
-import dev.vitrine.ui.theme.Tint;
 import dev.vitrine.ui.view.logs.LogsDrawing.Density;
 import dev.vitrine.ui.view.logs.ReplicaComparison.Row;
 

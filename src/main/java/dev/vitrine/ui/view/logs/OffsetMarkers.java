@@ -2,18 +2,18 @@ package dev.vitrine.ui.view.logs;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.picture.logs.LogMark;
+import dev.vitrine.picture.logs.MarkNames;
+import dev.vitrine.picture.logs.OffsetWindow;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.NumberFormats;
+import dev.vitrine.picture.shapes.TakenPlaces;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.picture.shapes.Tint;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
-import dev.vitrine.ui.draw.Box;
-import dev.vitrine.ui.draw.DrawingBuilder;
-import dev.vitrine.ui.draw.DrawnElement;
-import dev.vitrine.ui.draw.NumberFormats;
-import dev.vitrine.ui.draw.TakenPlaces;
-import dev.vitrine.ui.draw.TextStyle;
-import dev.vitrine.ui.log.LogMark;
-import dev.vitrine.ui.log.MarkNames;
-import dev.vitrine.ui.log.OffsetWindow;
-import dev.vitrine.ui.theme.Ink;
-import dev.vitrine.ui.theme.Tint;
 import dev.vitrine.ui.view.logs.ReplicaComparison.Flag;
 import dev.vitrine.ui.view.logs.ReplicaComparison.Row;
 

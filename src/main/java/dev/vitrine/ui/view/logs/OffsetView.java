@@ -1,7 +1,7 @@
 package dev.vitrine.ui.view.logs;
 
-import dev.vitrine.ui.draw.DrawingSource.Gesture;
-import dev.vitrine.ui.log.OffsetWindow;
+import dev.vitrine.picture.logs.OffsetWindow;
+import dev.vitrine.picture.shapes.DrawingSource.Gesture;
 
 /// The scroll position and the zoom. It follows the log end until the user scrolls back, and again
 /// when the user scrolls to the end.

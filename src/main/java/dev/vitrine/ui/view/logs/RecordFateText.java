@@ -3,6 +3,10 @@ package dev.vitrine.ui.view.logs;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.event.InjectedErrors;
+import dev.vitrine.picture.logs.LogRow;
+import dev.vitrine.picture.logs.RecordState;
+import dev.vitrine.picture.logs.RecordText;
+import dev.vitrine.picture.words.TransactionPart;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.Ghost;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
@@ -11,10 +15,6 @@ import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.projection.snapshot.Snapshot.Severity;
 import dev.vitrine.run.RecordPlace;
 import dev.vitrine.run.RecordRow;
-import dev.vitrine.ui.log.LogRow;
-import dev.vitrine.ui.log.RecordState;
-import dev.vitrine.ui.log.RecordText;
-import dev.vitrine.ui.model.TransactionPart;
 import dev.vitrine.workload.ledger.RecordFate;
 
 import org.jspecify.annotations.Nullable;

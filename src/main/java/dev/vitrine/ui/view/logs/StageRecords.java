@@ -1,11 +1,11 @@
 package dev.vitrine.ui.view.logs;
 
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.projection.snapshot.Snapshot.Ghost;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.run.RecordRow;
-import dev.vitrine.ui.stage.content.RecordContents;
 import dev.vitrine.workload.ledger.GroupPosition;
 import dev.vitrine.workload.ledger.ReadRun;
 import dev.vitrine.workload.ledger.RecordFate;

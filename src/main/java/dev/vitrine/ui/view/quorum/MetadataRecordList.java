@@ -2,13 +2,13 @@ package dev.vitrine.ui.view.quorum;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.NumberFormats;
+import dev.vitrine.picture.shapes.TextStyle;
 import dev.vitrine.projection.snapshot.QuorumStatus;
 import dev.vitrine.projection.snapshot.Subject;
-import dev.vitrine.ui.draw.Box;
-import dev.vitrine.ui.draw.DrawnElement;
-import dev.vitrine.ui.draw.NumberFormats;
-import dev.vitrine.ui.draw.TextStyle;
-import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.view.TextCanvas;
 
 import org.jspecify.annotations.Nullable;

@@ -2,18 +2,18 @@ package dev.vitrine.ui.view.quorum;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.DrawingInput;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.TextMeasure;
+import dev.vitrine.picture.shapes.TextStyle;
 import dev.vitrine.projection.snapshot.Majority;
 import dev.vitrine.projection.snapshot.QuorumStatus;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Subject;
-import dev.vitrine.ui.draw.Box;
-import dev.vitrine.ui.draw.Drawing;
-import dev.vitrine.ui.draw.DrawingInput;
-import dev.vitrine.ui.draw.DrawnElement;
-import dev.vitrine.ui.draw.TextMeasure;
-import dev.vitrine.ui.draw.TextStyle;
-import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.view.TextCanvas;
 import dev.vitrine.ui.view.View;
 

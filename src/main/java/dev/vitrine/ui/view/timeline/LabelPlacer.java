@@ -1,11 +1,11 @@
 package dev.vitrine.ui.view.timeline;
 
-import dev.vitrine.ui.draw.Box;
-import dev.vitrine.ui.draw.DrawingBuilder;
-import dev.vitrine.ui.draw.Shape;
-import dev.vitrine.ui.draw.TextStyle;
-import dev.vitrine.ui.theme.Ink;
-import dev.vitrine.ui.theme.Tint;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.picture.shapes.Tint;
 
 import java.util.ArrayList;
 import java.util.List;

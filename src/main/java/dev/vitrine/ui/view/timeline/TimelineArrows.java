@@ -2,18 +2,18 @@ package dev.vitrine.ui.view.timeline;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.DrawingInput;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.picture.shapes.Tint;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.Message;
 import dev.vitrine.projection.snapshot.Snapshot.Outcome;
 import dev.vitrine.projection.snapshot.Subject;
-import dev.vitrine.ui.draw.Box;
-import dev.vitrine.ui.draw.DrawingBuilder;
-import dev.vitrine.ui.draw.DrawingInput;
-import dev.vitrine.ui.draw.DrawnElement;
-import dev.vitrine.ui.draw.Shape;
-import dev.vitrine.ui.draw.TextStyle;
-import dev.vitrine.ui.theme.Ink;
-import dev.vitrine.ui.theme.Tint;
 import dev.vitrine.ui.view.TimeAxis;
 import dev.vitrine.ui.view.wire.WireDrawing;
 

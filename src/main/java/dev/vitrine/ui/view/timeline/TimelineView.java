@@ -4,12 +4,12 @@ import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.output.OutputKind;
+import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.DrawingInput;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.TextMeasure;
 import dev.vitrine.projection.snapshot.Snapshot;
-import dev.vitrine.ui.draw.Drawing;
-import dev.vitrine.ui.draw.DrawingInput;
 import dev.vitrine.ui.draw.SvgPainter;
-import dev.vitrine.ui.draw.TextMeasure;
-import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.LiveText;
 import dev.vitrine.ui.view.TimeAxis;
 import dev.vitrine.ui.view.View;

@@ -5,16 +5,16 @@ import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.frame.DecodedFrame;
 import dev.vitrine.live.RequestResponse;
+import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.DrawingInput;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.TextMeasure;
+import dev.vitrine.picture.words.FrameText;
 import dev.vitrine.projection.snapshot.FrameTraffic.Held;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.Message;
 import dev.vitrine.projection.snapshot.Snapshot.Outcome;
 import dev.vitrine.projection.snapshot.Subject;
-import dev.vitrine.ui.draw.Drawing;
-import dev.vitrine.ui.draw.DrawingInput;
-import dev.vitrine.ui.draw.DrawnElement;
-import dev.vitrine.ui.draw.TextMeasure;
-import dev.vitrine.ui.model.FrameText;
 import dev.vitrine.ui.theme.LiveText;
 import dev.vitrine.ui.view.View;
 

@@ -1,6 +1,6 @@
 package dev.vitrine.ui.view.wire;
 
-import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.picture.shapes.DrawnElement;
 
 import org.jspecify.annotations.Nullable;
 

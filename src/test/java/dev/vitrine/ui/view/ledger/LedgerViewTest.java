@@ -3,12 +3,12 @@ package dev.vitrine.ui.view.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.picture.shapes.DrawingInput;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.RecordHighlight;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.Range;
 import dev.vitrine.ui.Fx;
-import dev.vitrine.ui.draw.DrawingInput;
-import dev.vitrine.ui.draw.DrawnElement;
-import dev.vitrine.ui.draw.RecordHighlight;
 import dev.vitrine.ui.theme.Theme;
 import dev.vitrine.workload.ledger.Ledger.Produced;
 import dev.vitrine.workload.ledger.Ledger.ProducerReport;

@@ -4,16 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.event.Event;
 import dev.vitrine.event.Event.EpochStart;
+import dev.vitrine.picture.logs.OffsetWindow;
+import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.TextMeasure;
+import dev.vitrine.picture.shapes.Tint;
 import dev.vitrine.projection.Projector;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
-import dev.vitrine.ui.draw.Drawing;
-import dev.vitrine.ui.draw.DrawingBuilder;
-import dev.vitrine.ui.draw.Shape;
-import dev.vitrine.ui.draw.TextMeasure;
-import dev.vitrine.ui.log.OffsetWindow;
-import dev.vitrine.ui.theme.Ink;
-import dev.vitrine.ui.theme.Tint;
 import dev.vitrine.ui.view.logs.ReplicaComparison.Flag;
 
 import org.junit.jupiter.params.ParameterizedTest;

@@ -9,13 +9,13 @@ import dev.vitrine.event.OffsetUse;
 import dev.vitrine.event.QuotaEntity;
 import dev.vitrine.event.Reason;
 import dev.vitrine.event.TransactionState;
+import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.DrawingInput;
+import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.projection.EventsByHand;
 import dev.vitrine.projection.snapshot.OffsetsTopic;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.Fx;
-import dev.vitrine.ui.draw.Drawing;
-import dev.vitrine.ui.draw.DrawingInput;
-import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.FontMeasure;
 import dev.vitrine.ui.theme.Theme;
 

@@ -1,0 +1,231 @@
+package dev.vitrine.picture;
+
+import dev.vitrine.picture.frames.clients.StaleBadge;
+import dev.vitrine.picture.frames.parts.Countdowns;
+import dev.vitrine.picture.logs.Truncation;
+import dev.vitrine.picture.scene.ZoomLevel;
+import dev.vitrine.picture.shapes.DrawingInput;
+import dev.vitrine.picture.shapes.Palette;
+import dev.vitrine.picture.shapes.RecordHighlight;
+import dev.vitrine.projection.snapshot.FrameTraffic;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Snapshot.GroupView;
+import dev.vitrine.projection.snapshot.Snapshot.Message;
+import dev.vitrine.projection.snapshot.Snapshot.NodeView;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.projection.snapshot.Snapshot.TopicView;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.text.Texts;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+
+/// What a drawing of the stage depends on, except the time. While two keys are equal and little
+/// time has passed, the drawing can be reused.
+///
+/// @param parts of the snapshot; unchanged parts are the same objects, so comparing is cheap
+/// @param requests of the snapshot; they change more often than its other parts
+record DrawingKey(
+        List<Object> parts,
+        List<Message> requests,
+        double width,
+        double height,
+        double travelMs,
+        @Nullable Subject selection,
+        RecordHighlight highlight,
+        List<Subject> pointedOut,
+        Palette palette,
+        @Nullable ZoomLevel chosen,
+        Locale language) {
+    /// Ages in tips are in seconds.
+    private static final long RESTING_MS = 1_000;
+
+    /// Ages on cards are in tenths of a second. Ghosts and stale badges disappear after a while.
+    private static final long AGEING_MS = 100;
+
+    /// How long a matrix is reused while only numbers change that it does not show.
+    static final long GLANCE_MS = 100;
+
+    static DrawingKey of(DrawingInput input, @Nullable ZoomLevel chosen) {
+        return of(input, chosen, parts(input.snapshot()), input.snapshot().messages());
+    }
+
+    private static List<Object> parts(Snapshot now) {
+        return List.of(
+                now.nodes(),
+                now.controller(),
+                now.topics(),
+                now.clients(),
+                now.clientMetadata(),
+                now.groups(),
+                now.transactions(),
+                now.traffic(),
+                now.diagnostics().obstacles(),
+                now.rights(),
+                now.diagnostics().topicCreation(),
+                now.diagnostics().tables(),
+                now.sampled());
+    }
+
+    /// The parts without what changes with each heartbeat, fetch and commit: counts of requests,
+    /// the history of a lag, and the logs of Kafka's own topics.
+    static List<Object> news(Snapshot now) {
+        List<Object> news = new ArrayList<>();
+        news.add(parts(now.with(List.of(), List.of(), List.of())));
+        for (TopicView topic : now.topics()) {
+            news.add(
+                    topic.internal()
+                            ? topic.partitions().stream()
+                                    .map(each -> List.of(each.leader(), each.isr()))
+                                    .toList()
+                            : topic);
+        }
+        for (ClientView client : now.clients()) {
+            news.add(
+                    Arrays.asList(
+                            client.name(),
+                            client.settings(),
+                            client.goneAtMs(),
+                            client.produced(),
+                            client.consumed(),
+                            client.readReplicas(),
+                            client.requests().keySet(),
+                            client.errors(),
+                            client.delivery(),
+                            client.run(),
+                            client.outside()));
+            for (Snapshot.Link link : client.links()) {
+                news.add(List.of(link.node(), link.connections(), link.produced(), link.fetched()));
+            }
+        }
+        for (GroupView group : now.groups()) {
+            news.add(
+                    List.of(
+                            group.name(),
+                            group.coordinator(),
+                            group.state(),
+                            group.generation(),
+                            group.members(),
+                            group.lags(),
+                            group.past(),
+                            group.shares()));
+        }
+        return news;
+    }
+
+    /// What a matrix shows: nodes, clients, groups and the state of the replicas.
+    static DrawingKey atAGlance(DrawingInput input, @Nullable ZoomLevel chosen) {
+        Snapshot now = input.snapshot();
+        List<Object> parts = new ArrayList<>();
+        parts.add(now.nodes());
+        parts.add(now.controller());
+        parts.add(now.traffic());
+        for (TopicView topic : now.topics()) {
+            parts.add(topic.name());
+            for (PartitionView partition : topic.partitions()) {
+                parts.add(partition.leader());
+                parts.add(partition.isr());
+                parts.add(partition.replicas());
+            }
+        }
+        for (ClientView client : now.clients()) {
+            parts.add(client.name());
+            parts.add(client.isHere());
+        }
+        for (GroupView group : now.groups()) {
+            parts.add(group.name());
+            parts.add(group.state());
+            parts.add(group.members());
+        }
+        return of(input, chosen, parts, List.of());
+    }
+
+    private static DrawingKey of(
+            DrawingInput input,
+            @Nullable ZoomLevel chosen,
+            List<Object> parts,
+            List<Message> requests) {
+        return new DrawingKey(
+                parts,
+                requests,
+                input.width(),
+                input.height(),
+                input.travelMs(),
+                input.selection(),
+                input.highlight(),
+                input.pointedOut(),
+                input.palette(),
+                chosen,
+                Texts.locale());
+    }
+
+    /// Whether size, selection, zoom and colours are the same, whatever the content.
+    boolean isSeenAs(DrawingKey other) {
+        return equals(
+                new DrawingKey(
+                        parts,
+                        requests,
+                        other.width,
+                        other.height,
+                        other.travelMs,
+                        other.selection,
+                        other.highlight,
+                        other.pointedOut,
+                        other.palette,
+                        other.chosen,
+                        other.language));
+    }
+
+    /// How long a drawing of this moment is valid when nothing happens; 0 while something moves.
+    static long freshMs(DrawingInput input) {
+        Snapshot now = input.snapshot();
+        for (FrameTraffic.Held parked : now.traffic().waiting()) {
+            if (parked.untilMs() > input.nowMs()) {
+                return 0;
+            }
+        }
+        for (Message message : now.messages()) {
+            long last = Math.max(message.atMs(), message.endedAtMs());
+            if (input.nowMs() - last <= input.travelMs()) {
+                return 0;
+            }
+        }
+        return textsFreshMs(input);
+    }
+
+    /// The same for what does not move.
+    static long textsFreshMs(DrawingInput input) {
+        Snapshot now = input.snapshot();
+        boolean ages =
+                now.nodes().stream().anyMatch(DrawingKey::isDown)
+                        || Countdowns.mayRun(now)
+                        || now.clients().stream().anyMatch(DrawingKey::lingers)
+                        || now.clients().stream().anyMatch(client -> isStale(client, input))
+                        || now.partitions().stream()
+                                .flatMap(partition -> partition.logs().stream())
+                                .anyMatch(log -> hasGhost(log, input.nowMs()));
+        return ages ? AGEING_MS : RESTING_MS;
+    }
+
+    private static boolean isStale(ClientView client, DrawingInput input) {
+        return StaleBadge.of(input.snapshot(), client.name(), input.nowMs()) != null;
+    }
+
+    private static boolean lingers(ClientView client) {
+        return !client.delivery().batching().lingering().isEmpty();
+    }
+
+    private static boolean isDown(NodeView node) {
+        return !node.isUp();
+    }
+
+    private static boolean hasGhost(ReplicaView log, long nowMs) {
+        return log.ghosts().stream().anyMatch(ghost -> Truncation.isFresh(ghost, nowMs));
+    }
+}

@@ -1,0 +1,128 @@
+package dev.vitrine.picture;
+
+import dev.vitrine.picture.motion.timing.RecordFlow;
+import dev.vitrine.picture.scene.ZoomLevel;
+import dev.vitrine.picture.shapes.DrawingInput;
+import dev.vitrine.projection.snapshot.Snapshot.NodeView;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+
+/// Remembers what the stage was last laid out for, and decides how long that layout can be reused.
+/// Drawing only what moves is much cheaper than a new layout.
+final class LastDrawing {
+    /// How often texts are drawn again while requests move, in the pulse's time.
+    private static final long READ_MS = 40;
+
+    /// The same in free play, where numbers change all the time.
+    private static final long FREE_READ_MS = 100;
+
+    /// The same while more than a record a millisecond arrives. All logs change in each frame then,
+    /// and the brokers need the processor.
+    private static final long LOADED_READ_MS = 250;
+
+    /// The same in a lesson while no record leaves or arrives, and no node changes.
+    private static final long LESSON_READ_MS = 250;
+
+    /// The same while the cluster's time stands still. The ledger can change without an event.
+    private static final long STANDING_MS_MAX = 2_000;
+
+    private @Nullable DrawingKey seen;
+    private @Nullable DrawingKey glance;
+    private List<RecordFlow.Way> ways = List.of();
+    private List<NodeView> nodes = List.of();
+    private List<Object> news = List.of();
+    private long atMs;
+    private long freshMs;
+    private long atFrameMs;
+    private long records;
+    private boolean isUnderLoad;
+
+    /// When the cluster or its time last differed from the drawing before.
+    private long changedAtFrameMs;
+
+    /// The next drawing needs a new layout.
+    void forget() {
+        seen = null;
+        glance = null;
+    }
+
+    /// The stage has been laid out.
+    void remember(
+            DrawingKey key, DrawingInput input, ZoomLevel level, List<RecordFlow.Way> drawnWays) {
+        long recordsNow = input.snapshot().counters().recordsAppended();
+        isUnderLoad = recordsNow - records > Math.max(READ_MS, input.nowMs() - atMs);
+        records = recordsNow;
+        atFrameMs = input.frameMs();
+        if (!standsStill(key, input)) {
+            changedAtFrameMs = atFrameMs;
+        }
+        seen = key;
+        glance = level == ZoomLevel.MATRIX ? DrawingKey.atAGlance(input, key.chosen()) : null;
+        ways = drawnWays;
+        nodes = input.snapshot().nodes();
+        news = DrawingKey.news(input.snapshot());
+        atMs = input.nowMs();
+        freshMs = DrawingKey.freshMs(input);
+    }
+
+    /// Whether the whole drawing is still valid.
+    boolean isStillSo(DrawingKey now, DrawingInput input) {
+        long age = input.nowMs() - atMs;
+        if (age < 0) {
+            return false;
+        }
+        return (age < freshMs && now.equals(seen))
+                || (glance != null
+                        && age < DrawingKey.GLANCE_MS
+                        && glance.equals(DrawingKey.atAGlance(input, now.chosen())));
+    }
+
+    /// Whether only what moves needs to be drawn again.
+    boolean isReadable(
+            DrawingKey now, DrawingInput input, boolean isLesson, List<RecordFlow.Way> waysNow) {
+        long age = input.frameMs() - atFrameMs;
+        if (input.isStill() || age < 0 || seen == null || !now.isSeenAs(seen)) {
+            return false;
+        }
+        if (age < READ_MS || (!isLesson && isRecent(input))) {
+            return true;
+        }
+        if (!isLesson || !waysNow.equals(ways) || !input.snapshot().nodes().equals(nodes)) {
+            return false;
+        }
+        if (!hasPartsOf(now)) {
+            return age < LESSON_READ_MS
+                    || (!hasNews(input) && age < DrawingKey.textsFreshMs(input));
+        }
+        // The longer nothing has changed, the longer the next layout can wait.
+        return standsStill(now, input)
+                ? age < Math.min(STANDING_MS_MAX, atFrameMs - changedAtFrameMs)
+                : age < DrawingKey.textsFreshMs(input);
+    }
+
+    /// Whether a new layout of free play should wait, also for records that have just been read.
+    boolean isRecent(DrawingInput input) {
+        return !input.isStill()
+                && input.frameMs() - atFrameMs < (isUnderLoad ? LOADED_READ_MS : FREE_READ_MS);
+    }
+
+    /// Whether a new layout must follow, also if no further snapshot comes.
+    boolean isBehind(DrawingKey now, DrawingInput input, boolean isLesson) {
+        return !hasPartsOf(now) && (!isLesson || hasNews(input));
+    }
+
+    private boolean hasNews(DrawingInput input) {
+        return !news.equals(DrawingKey.news(input.snapshot()));
+    }
+
+    /// Whether it shows the same state, apart from requests.
+    private boolean hasPartsOf(DrawingKey now) {
+        return seen != null && now.parts().equals(seen.parts());
+    }
+
+    private boolean standsStill(DrawingKey now, DrawingInput input) {
+        return input.nowMs() == atMs && now.equals(seen);
+    }
+}

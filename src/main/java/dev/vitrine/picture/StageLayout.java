@@ -1,0 +1,598 @@
+package dev.vitrine.picture;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.Lesson;
+import dev.vitrine.picture.frames.CardFit;
+import dev.vitrine.picture.frames.CardStage;
+import dev.vitrine.picture.frames.FlowStage;
+import dev.vitrine.picture.frames.GridStage;
+import dev.vitrine.picture.frames.Pins;
+import dev.vitrine.picture.frames.StageDrawing;
+import dev.vitrine.picture.frames.StageScene;
+import dev.vitrine.picture.frames.charts.GroupsSideBySide;
+import dev.vitrine.picture.frames.charts.StreamsPicture;
+import dev.vitrine.picture.frames.clients.ClientColumns;
+import dev.vitrine.picture.frames.geometry.ExploredLevels;
+import dev.vitrine.picture.frames.geometry.StageGeometry;
+import dev.vitrine.picture.frames.grid.GridButton;
+import dev.vitrine.picture.frames.grid.GridFrame;
+import dev.vitrine.picture.frames.parts.StageButton;
+import dev.vitrine.picture.frames.parts.TurnButtons;
+import dev.vitrine.picture.motion.StageMotion;
+import dev.vitrine.picture.motion.records.RecordDots;
+import dev.vitrine.picture.motion.timing.RecordFlow;
+import dev.vitrine.picture.scene.Highlight;
+import dev.vitrine.picture.scene.Pulsing;
+import dev.vitrine.picture.scene.ReceivedRecords;
+import dev.vitrine.picture.scene.RecordContents;
+import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageOptions;
+import dev.vitrine.picture.scene.StepNeeds;
+import dev.vitrine.picture.scene.ZoomLevel;
+import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.DrawingInput;
+import dev.vitrine.picture.shapes.DrawingSource;
+import dev.vitrine.picture.shapes.DrawingSource.Gesture;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.NumberFormats;
+import dev.vitrine.picture.shapes.RecordHighlight;
+import dev.vitrine.picture.shapes.TextMeasure;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.projection.snapshot.ClusterCounts;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.projection.snapshot.Subject;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// Draws the stage: as the grid, or as the brokers' cards for one partition and for the signs that
+/// only cards have. It takes the closest [ZoomLevel] at which everything fits, or the one that the
+/// user chose.
+public final class StageLayout implements DrawingSource {
+    /// Pixels of the wheel per zoom step.
+    private static final double WHEEL_STEP = 40;
+
+    /// Pixels of the wheel per row of the grid.
+    private static final double WHEEL_ROW = 14;
+
+    /// The grid scrolls, has all rows in view, has their records, or has the texts of the records.
+    private static final int GRID_DETAILS = 4;
+
+    /// The height of a plain card of a client.
+    private static final double BAND_MIN = 60;
+
+    private final RecordFlow flow = new RecordFlow();
+    private final StageMotion motion = new StageMotion();
+    private final LastDrawing last = new LastDrawing();
+    private StageOptions options = StageOptions.EXPLORE;
+    private @Nullable StepNeeds needs;
+    private ReceivedRecords received = ReceivedRecords.NONE;
+    private RecordContents contents = RecordContents.NONE;
+    private long drawnContents;
+    private boolean isWaiting;
+
+    /// Whether the newest drawing reused the layout of another state.
+    private boolean isBehind;
+
+    /// Whether nothing moves in the newest drawing.
+    private boolean isAtRest;
+
+    private boolean isCompact;
+    private boolean isNarrow;
+    private boolean isFrozen;
+    private Snapshot drawnSnapshot = Snapshot.EMPTY;
+    private @Nullable ZoomLevel chosen;
+    private Runnable onZoom = () -> {};
+    private @Nullable Predicate<DrawnElement> onPress;
+    private ZoomLevel shown = ZoomLevel.LANES;
+    private Drawing drawn = Drawing.EMPTY;
+
+    /// The newest complete drawing; null for an empty stage.
+    private @Nullable StageDrawing rested;
+
+    /// The pulse's time of the newest drawing.
+    private long frameMs;
+
+    /// When the controls of the student's turn stop pulsing; empty until they are drawn.
+    private OptionalLong pulsingEndMs = OptionalLong.empty();
+
+    private double wheel;
+
+    /// The partition whose row the user has opened; null for none.
+    private @Nullable TopicPartition opened;
+
+    /// The first row of the grid that is in view. The wheel moves it by fractions.
+    private double firstRow;
+
+    /// The selection of the newest layout. The grid scrolls to a new one.
+    private @Nullable Subject laidOutSelection;
+
+    /// A stage that shows a level even if not everything fits.
+    public static StageLayout at(ZoomLevel level) {
+        StageLayout stage = new StageLayout();
+        stage.choose(level);
+        return stage;
+    }
+
+    @Override
+    public String id() {
+        return "stage";
+    }
+
+    /// The level of the newest drawing.
+    public ZoomLevel level() {
+        return shown;
+    }
+
+    /// The level that the user chose; null for automatic.
+    public @Nullable ZoomLevel chosen() {
+        return chosen;
+    }
+
+    /// @param level null for the closest one at which everything fits
+    public void choose(@Nullable ZoomLevel level) {
+        chosen = level;
+        onZoom.run();
+    }
+
+    /// @param onZoom is called when [#level] or [#chosen] changed, even while the stage is drawn
+    public void setOnZoom(Runnable onZoom) {
+        this.onZoom = onZoom;
+    }
+
+    /// Lets the user explore this stage; see [ExploredLevels].
+    ///
+    /// @param onPress gets each element that is pressed, and says whether it has handled it
+    public void setOnPress(Predicate<DrawnElement> onPress) {
+        this.onPress = onPress;
+        last.forget();
+    }
+
+    /// Shows the picture of one partition.
+    ///
+    /// @param id null for the grid
+    public void open(@Nullable TopicPartition id) {
+        opened = id;
+        last.forget();
+        choose(null);
+    }
+
+    private void scrollTo(double row) {
+        firstRow = Math.max(0, row);
+        last.forget();
+    }
+
+    private boolean isExplored() {
+        return onPress != null && !options.isLesson();
+    }
+
+    @Override
+    public boolean pressed(DrawnElement element) {
+        if (element.value() instanceof GridButton button) {
+            switch (button) {
+                case GridButton.Open(TopicPartition id) -> open(id);
+                case GridButton.Close() -> open(null);
+                case GridButton.Scroll(int rows) -> scrollTo(firstRow + rows);
+            }
+            return true;
+        }
+        return onPress != null && onPress.test(element);
+    }
+
+    @Override
+    public boolean isButton(DrawnElement element) {
+        return element.action() != null
+                || element.value() instanceof StageButton
+                || element.value() instanceof GridButton
+                || (isExplored() && element.subject() != null);
+    }
+
+    /// Delays the picture of a lesson, so that each effect follows its cause.
+    public RecordFlow flow() {
+        return flow;
+    }
+
+    public StageOptions options() {
+        return options;
+    }
+
+    /// @param contents the records in the logs
+    public void setContents(RecordContents contents) {
+        this.contents = contents;
+        last.forget();
+    }
+
+    /// The caller redraws the stage.
+    public void setOptions(StageOptions options) {
+        this.options = options;
+        pulsingEndMs = OptionalLong.empty();
+        last.forget();
+    }
+
+    /// The caller redraws the stage.
+    ///
+    /// @param needs of the step of a lesson; null to show everything
+    public void setNeeds(@Nullable StepNeeds needs) {
+        this.needs = needs;
+        last.forget();
+    }
+
+    /// Takes the options and the needs of the stage beside this one.
+    public void followOptions(StageLayout other) {
+        if (!options.equals(other.options) || !Objects.equals(needs, other.needs)) {
+            setOptions(other.options);
+            setNeeds(other.needs);
+        }
+        setFrozen(other.isFrozen);
+        setNarrow(other.isNarrow);
+    }
+
+    /// The state in the newest drawing. In a lesson it may be behind the cluster.
+    public Snapshot drawnSnapshot() {
+        return drawnSnapshot;
+    }
+
+    /// @param isFrozen whether the pulse's time stands still. A movement would never end then, so a
+    ///   new layout is shown at once
+    public void setFrozen(boolean isFrozen) {
+        this.isFrozen = isFrozen;
+        motion.setOff(isFrozen);
+    }
+
+    /// @param received what the consumers of a lesson received
+    public void setReceived(ReceivedRecords received) {
+        this.received = received;
+    }
+
+    /// The caller redraws the stage.
+    ///
+    /// @param isNarrow whether producers are above the brokers, and consumers below
+    public void setNarrow(boolean isNarrow) {
+        if (this.isNarrow != isNarrow) {
+            this.isNarrow = isNarrow;
+            last.forget();
+        }
+    }
+
+    public boolean isNarrow() {
+        return isNarrow;
+    }
+
+    /// Keeps the cells of a lesson small, for a picture that shows only a part of the stage.
+    public void keepCompact() {
+        isCompact = true;
+        last.forget();
+    }
+
+    /// Zooms in, or out for a negative step.
+    public void zoom(int step) {
+        choose((chosen == null ? shown : chosen).next(step));
+    }
+
+    @Override
+    public boolean moved(Gesture gesture) {
+        if (gesture.kind() != Gesture.Kind.ZOOM) {
+            return scroll(gesture);
+        }
+        wheel += gesture.dy();
+        int steps = (int) (wheel / WHEEL_STEP);
+        wheel -= steps * WHEEL_STEP;
+        if (steps != 0) {
+            zoom(Integer.signum(steps));
+        }
+        return true;
+    }
+
+    private boolean scroll(Gesture gesture) {
+        if (rested == null
+                || !(rested.arrangement() instanceof GridStage grid)
+                || !grid.frame().scrolls()) {
+            return false;
+        }
+        scrollTo(
+                switch (gesture.kind()) {
+                    case HOME -> 0;
+                    case END -> Integer.MAX_VALUE;
+                    case SCROLL, DRAG, ZOOM -> firstRow - gesture.dy() / WHEEL_ROW;
+                });
+        return true;
+    }
+
+    @Override
+    public String describe(Snapshot snapshot) {
+        ClusterCounts counts = ClusterCounts.of(snapshot);
+        if (counts.brokers() == 0) {
+            return say("The stage: no brokers yet");
+        }
+        String brokers =
+                say(
+                        "The stage: %s {broker|brokers}, %s down",
+                        NumberFormats.grouped(counts.brokers()), counts.brokersDown());
+        return options.isLesson()
+                ? brokers
+                : say(
+                        "%s, %s {partition|partitions} under-replicated",
+                        brokers, NumberFormats.grouped(counts.underReplicated()));
+    }
+
+    @Override
+    public Drawing draw(DrawingInput input, TextMeasure measure) {
+        frameMs = input.frameMs();
+        if (pulsingEndMs.isEmpty() && !input.isStill()) {
+            pulsingEndMs = OptionalLong.of(Pulsing.endMs(frameMs));
+            last.forget();
+        }
+        if (!options.isLesson() || input.isStill()) {
+            return drawNow(input, measure);
+        }
+        Snapshot delayed = flow.at(input.snapshot(), contents::readsSince, frameMs);
+        if (StreamsPicture.wanted(options, input.snapshot()).isPresent()) {
+            // No records travel there, so logs and counts change together.
+            return drawNow(input, measure);
+        }
+        if (shown == ZoomLevel.RECORDS || (shown == ZoomLevel.LANES && needs != null)) {
+            RecordDots.want(contents, input.snapshot(), flow.ways());
+        }
+        return drawNow(input.with(delayed), measure);
+    }
+
+    private Drawing drawNow(DrawingInput input, TextMeasure measure) {
+        drawnSnapshot = input.snapshot();
+        isWaiting = contents.ask();
+        if (contents.version() != drawnContents && (options.isLesson() || !last.isRecent(input))) {
+            last.forget();
+        }
+        DrawingKey now = DrawingKey.of(input, chosen);
+        StageDrawing lately = rested;
+        boolean isStillSo = last.isStillSo(now, input);
+        isBehind = contents.version() != drawnContents;
+        if (isStillSo && !isPulsing() && !motion.isMoving()) {
+            return drawn;
+        }
+        if (lately != null
+                && (isStillSo || last.isReadable(now, input, options.isLesson(), flow.ways()))) {
+            isBehind |= !isStillSo && last.isBehind(now, input, options.isLesson());
+            if (!isAtRest || moves(input)) {
+                drawn = motion.show(lately, input, flow.ways(), measure);
+            }
+            isAtRest = !moves(input);
+            return drawn;
+        }
+        isBehind = false;
+        isAtRest = false;
+        drawnContents = contents.version();
+        drawn = drawn(input, measure);
+        isWaiting = contents.ask();
+        last.remember(now, input, shown, flow.ways());
+        return drawn;
+    }
+
+    /// In free play requests travel all the time.
+    private boolean moves(DrawingInput input) {
+        return !options.isLesson()
+                || motion.isMoving()
+                || isPulsing()
+                || !flow.ways().isEmpty()
+                || !input.snapshot().traffic().waiting().isEmpty()
+                || !input.snapshot().traffic().swallowed().isEmpty();
+    }
+
+    private Drawing drawn(DrawingInput input, TextMeasure measure) {
+        if (opened != null
+                && !input.snapshot().nodes().isEmpty()
+                && (options.isLesson()
+                        || CardFit.isOfGridOnly(chosen)
+                        || input.snapshot().partition(opened.topic(), opened.partition())
+                                == null)) {
+            opened = null;
+        }
+        StageContent content =
+                new StageContent(
+                        input.snapshot(), input.nowMs(), options, needs, opened, flow.ways());
+        content.setStill(input.isStill());
+        pulsingEndMs.ifPresent(content::setPulsingEndMs);
+        content.setExplored(isExplored());
+        content.setNarrow(isNarrow);
+        if (content.brokers().isEmpty()) {
+            motion.clear();
+            rested = null;
+            return empty(input, measure);
+        }
+        Optional<StreamsPicture.Program> program = StreamsPicture.wanted(options, input.snapshot());
+        if (program.isPresent()) {
+            rested = null;
+            motion.clear();
+            return Pins.onChart(
+                    new StreamsPicture(program.get(), input, content, contents, measure).draw(),
+                    content,
+                    measure);
+        }
+        if (GroupsSideBySide.isWanted(options)) {
+            rested = null;
+            motion.clear();
+            return Pins.onChart(
+                    new GroupsSideBySide(input, content, contents, measure).draw(),
+                    content,
+                    measure);
+        }
+        StageDrawing there = arranged(content, input, measure);
+        if (there.arrangement().level() != shown) {
+            shown = there.arrangement().level();
+            onZoom.run();
+        }
+        rested = there;
+        motion.take(there, input);
+        return motion.show(there, input, flow.ways(), measure);
+    }
+
+    private StageDrawing arranged(StageContent content, DrawingInput input, TextMeasure measure) {
+        if (content.outlook().picture() == Lesson.Picture.TOPICS) {
+            return FlowStage.draw(input, content, contents, measure);
+        }
+        CardFit fit = fit(content, input.width(), input.height(), measure);
+        StageGeometry cards = fit.cards();
+        if (cards == null) {
+            return asGrid(content, input, measure);
+        }
+        StageGeometry geometry = fit.withRoomForLanes(cards);
+        content.setRoomForSigns(ExploredLevels.hasSigns(content, geometry));
+        return CardStage.draw(input, content, contents, geometry, received, measure);
+    }
+
+    private CardFit fit(StageContent content, double width, double height, TextMeasure measure) {
+        return new CardFit(
+                content,
+                width,
+                height,
+                chosen,
+                options.isLesson() && !isCompact,
+                isNarrow ? bands(content, width, measure) : null,
+                measure);
+    }
+
+    private StageGeometry.Bands bands(StageContent content, double width, TextMeasure measure) {
+        ClientColumns clients =
+                new ClientColumns(
+                        new DrawingBuilder(measure),
+                        content,
+                        Highlight.of(content.snapshot(), null),
+                        List.of(),
+                        received,
+                        contents);
+        double inner = Math.floor(width - 2 * StageGeometry.PADDING);
+        return new StageGeometry.Bands(
+                Math.max(clients.bandHeight(inner, true), content.hasProducers() ? BAND_MIN : 0),
+                Math.max(clients.bandHeight(inner, false), content.hasConsumers() ? BAND_MIN : 0));
+    }
+
+    private GridStage grid(
+            StageScene scene,
+            double width,
+            double height,
+            GridStage.View view,
+            TextMeasure measure) {
+        return new GridStage(
+                scene,
+                width,
+                height,
+                view,
+                isNarrow ? bands(scene.content(), width, measure).above() : 0,
+                measure);
+    }
+
+    private StageDrawing asGrid(StageContent content, DrawingInput input, TextMeasure measure) {
+        content.arrangeAsGrid(content.references().anyMatch(GridStage::needsCells));
+        Highlight highlight = Highlight.of(input.snapshot(), input.selection());
+        StageScene scene = new StageScene(content, contents, highlight, input.highlight(), measure);
+        GridStage.View view = new GridStage.View(chosen, (int) firstRow, wanted(input));
+        GridStage grid = grid(scene, input.width(), input.height(), view, measure);
+        if (grid.frame().first() != (int) firstRow) {
+            firstRow = grid.frame().first();
+        }
+        laidOutSelection = input.selection();
+        return grid.draw(input, received, measure);
+    }
+
+    /// The partitions that the grid scrolls to: those of a new selection, or what a text refers to.
+    private List<TopicPartition> wanted(DrawingInput input) {
+        Stream<Subject> things =
+                options.isLesson()
+                        ? options.references().stream()
+                                .flatMap(each -> each.subjects().stream())
+                                .filter(Subject.OfPartition.class::isInstance)
+                        : Stream.ofNullable(input.selection())
+                                .filter(each -> !each.equals(laidOutSelection));
+        return things.flatMap(thing -> GridStage.partitionsOf(thing, input.snapshot())).toList();
+    }
+
+    @Override
+    public boolean isMoving() {
+        return motion.isMoving()
+                || isPulsing()
+                || isWaiting
+                || isBehind
+                || (options.isLesson() && flow.isMoving(frameMs));
+    }
+
+    /// Whether the newest drawing has buttons of the student's turn below the brokers.
+    public boolean hasButtonsBelow() {
+        return rested != null && TurnButtons.areDrawn(rested.content());
+    }
+
+    /// Whether controls of the student's turn pulse.
+    private boolean isPulsing() {
+        return !options.turn().isEmpty() && frameMs < pulsingEndMs.orElse(Long.MAX_VALUE);
+    }
+
+    /// How much a lesson's stage of this size shows. Only the order of the numbers means something.
+    public int detail(Snapshot snapshot, double width, double height, TextMeasure measure) {
+        StageContent content =
+                new StageContent(snapshot, snapshot.atMs(), options, needs, null, List.of());
+        content.setNarrow(isNarrow);
+        if (content.brokers().isEmpty() || content.outlook().picture() == Lesson.Picture.TOPICS) {
+            return 0;
+        }
+        CardFit fit = fit(content, width, height, measure);
+        StageGeometry cards = fit.cards();
+        if (cards != null) {
+            return GRID_DETAILS + fit.detail(cards);
+        }
+        content.arrangeAsGrid(content.references().anyMatch(GridStage::needsCells));
+        StageScene scene =
+                new StageScene(
+                        content,
+                        contents,
+                        Highlight.of(snapshot, null),
+                        RecordHighlight.NONE,
+                        measure);
+        GridFrame frame =
+                grid(scene, width, height, new GridStage.View(chosen, 0, List.of()), measure)
+                        .frame();
+        // With less room a cell says less. Only records that a text refers to are worth smaller
+        // letters.
+        boolean needsRecords =
+                content.partitions().stream()
+                        .anyMatch(each ->
+                                content.references()
+                                        .anyMatch(it ->
+                                                it.offsets() != null
+                                                        && it.subjects()
+                                                                .contains(
+                                                                        new Subject.OfPartition(
+                                                                                each.id().topic(),
+                                                                                each.id()
+                                                                                        .partition()))));
+        if (frame.scrolls()) {
+            return 0;
+        }
+        int withCells = content.references().anyMatch(GridStage::needsCells) ? 2 : 1;
+        return switch (frame.level()) {
+            case MATRIX, ROWS -> 1;
+            case LANES -> withCells;
+            case RECORDS -> needsRecords ? 3 : withCells;
+        };
+    }
+
+    private Drawing empty(DrawingInput input, TextMeasure measure) {
+        DrawingBuilder drawing = new DrawingBuilder(measure);
+        drawing.labelCentred(
+                input.width() / 2,
+                input.height() / 2,
+                say(options.isLesson() ? "The brokers are starting" : "No brokers yet"),
+                TextStyle.TITLE,
+                Tint.of(Ink.MUTED),
+                Tint.of(Ink.STAGE));
+        return drawing.drawing(input.width(), input.height());
+    }
+}

@@ -1,0 +1,182 @@
+package dev.vitrine.picture.frames;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Reference;
+import dev.vitrine.lesson.Spot;
+import dev.vitrine.lesson.ViewDirective.Target;
+import dev.vitrine.picture.frames.geometry.RecordMeasures;
+import dev.vitrine.picture.scene.NamedElements;
+import dev.vitrine.picture.scene.StageAnswers;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.DrawingAction;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.NumberFormats;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.picture.signs.Callout;
+import dev.vitrine.picture.signs.marks.OffsetPlaces;
+import dev.vitrine.projection.snapshot.Subject;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// Draws a question on top of the stage: a dashed ring on each place that the student can click,
+/// and then the student's answer beside the right one.
+public final class AnswerMarks {
+    private static final double RADIUS = 6;
+    private static final double OFFERED_WIDTH = 1.5;
+    private static final double MARKED_WIDTH = 3;
+    private static final double CARD_AIR = 3;
+
+    private final Drawing stage;
+    private final DrawingBuilder drawing;
+    private final Callout callout;
+
+    /// The layer below the cards. Words on the edge of a broker's card stay in front of its ring.
+    private final DrawingBuilder below;
+
+    private AnswerMarks(Drawing stage, Callout callout, DrawingBuilder below) {
+        this.below = below;
+        this.stage = stage;
+        this.drawing = callout.drawing();
+        this.callout = callout;
+    }
+
+    /// @param stage what is drawn so far
+    static void draw(Callout callout, DrawingBuilder below, Drawing stage, StageAnswers answers) {
+        AnswerMarks marks = new AnswerMarks(stage, callout, below);
+        marks.offer(answers);
+        marks.judge(answers);
+    }
+
+    /// The boxes in which a drawing shows a place: one, or one for each replica.
+    public static List<Box> boxes(Spot spot, List<DrawnElement> elements) {
+        if (spot.isOffset()) {
+            return elements.stream()
+                    .filter(each -> new OffsetPlaces.Of(spot).equals(each.value()))
+                    .map(DrawnElement::bounds)
+                    .toList();
+        }
+        List<Target> thing = List.of(new Target.OfThing(spot.thing()));
+        return NamedElements.of(Reference.to(null, thing, null), elements).elements().stream()
+                .map(each ->
+                        each.bounds()
+                                .inset(each.role() == DrawnElement.Role.REPLICA ? 0 : -CARD_AIR))
+                .toList();
+    }
+
+    /// A place as a lesson file has it: `orders-0 5`.
+    public static String nameOf(Spot spot) {
+        return Target.nameOf(spot.thing()) + (spot.isOffset() ? " " + spot.offset() : "");
+    }
+
+    /// Offers all places or none: a part of them would hint at the answer, or away from it.
+    private void offer(StageAnswers answers) {
+        if (answers.offered().stream().anyMatch(spot -> boxes(spot, stage.elements()).isEmpty())) {
+            return;
+        }
+        List<Box> all = new ArrayList<>();
+        for (int index = 0; index < answers.offered().size(); index++) {
+            Spot spot = answers.offered().get(index);
+            List<Box> boxes = boxes(spot, stage.elements());
+            for (int part = 0; part < boxes.size(); part++) {
+                Box ring = clearOfWords(spot, boxes.get(part));
+                if (spot.isOffset()) {
+                    // A line of the ground makes the dashes visible on a filled cell.
+                    ring(spot, ring, Ink.CARD, OFFERED_WIDTH, Shape.Dash.SOLID);
+                }
+                ring(spot, ring, Ink.ACCENT, OFFERED_WIDTH, Shape.Dash.DASHED);
+                button(spot, index, part, boxes.get(part).union(ring));
+            }
+            all.addAll(boxes);
+        }
+        if (!all.isEmpty() && answers.own() == null) {
+            hint(answers, all);
+        }
+    }
+
+    /// Beside one of the places, the hint would seem to recommend it.
+    private void hint(StageAnswers answers, List<Box> places) {
+        String words =
+                answers.hasOthers()
+                        ? say("click a dashed frame, or choose below")
+                        : say("click a dashed frame");
+        callout.drawAwayFrom(places, words, Ink.ACCENT);
+    }
+
+    /// Where words run across several cells, the ring surrounds the offset below the cell.
+    private Box clearOfWords(Spot spot, Box box) {
+        boolean hasWords =
+                stage.labels().stream()
+                        .map(Shape.Label::box)
+                        .anyMatch(text ->
+                                text.overlaps(box) && text.width() > box.width() + CARD_AIR);
+        double top = box.bottom() + RecordMeasures.READ - CARD_AIR;
+        return spot.isOffset() && hasWords
+                ? new Box(box.x(), top, box.width(), RecordMeasures.OFFSETS + 2 * CARD_AIR)
+                : box;
+    }
+
+    private void button(Spot spot, int index, int part, Box box) {
+        DrawingAction press = new DrawingAction(DrawingAction.Verb.ANSWER, index);
+        String words =
+                switch (spot.thing()) {
+                    case Subject.OfNode(int node) -> say("Broker %d", node);
+                    default ->
+                            spot.isOffset()
+                                    ? say(
+                                            "%s, offset %s",
+                                            Target.nameOf(spot.thing()),
+                                            NumberFormats.grouped(spot.offset()))
+                                    : nameOf(spot);
+                };
+        drawing.add(
+                new DrawnElement(
+                        press.id() + (part == 0 ? "" : "-" + part),
+                        DrawnElement.Role.BUTTON,
+                        words,
+                        "OFFERED",
+                        say("Choose this answer: %s", words),
+                        box,
+                        null,
+                        press));
+    }
+
+    private void judge(StageAnswers answers) {
+        Spot own = answers.own();
+        Spot right = answers.right();
+        if (own != null && own.equals(right)) {
+            mark(own, "own-answer", say("your answer is right"), Ink.GOOD_TEXT);
+            return;
+        }
+        if (right != null) {
+            mark(right, "right-answer", say("right answer"), Ink.GOOD_TEXT);
+        }
+        if (own != null) {
+            Ink ink = answers.isJudged() ? Ink.DANGER_TEXT : Ink.ACCENT;
+            mark(own, "own-answer", say("your answer"), ink);
+        }
+    }
+
+    private void mark(Spot spot, String id, String words, Ink ink) {
+        List<Box> boxes = boxes(spot, stage.elements());
+        if (boxes.isEmpty()) {
+            return;
+        }
+        // A green or red frame around a broker means the in-sync replicas.
+        if (ink == Ink.ACCENT || !(spot.thing() instanceof Subject.OfNode)) {
+            boxes.forEach(box -> ring(spot, box, ink, MARKED_WIDTH, Shape.Dash.SOLID));
+        }
+        Box pill = callout.draw(boxes.getFirst(), spot.isOffset(), words, ink);
+        drawing.add(new DrawnElement(id, DrawnElement.Role.NOTE, words, "", words, pill));
+    }
+
+    private void ring(Spot spot, Box box, Ink ink, double width, Shape.Dash dash) {
+        DrawingBuilder layer = spot.thing() instanceof Subject.OfNode ? below : drawing;
+        layer.add(new Shape.Plate(box, RADIUS, null, Tint.of(ink), width, dash));
+    }
+}

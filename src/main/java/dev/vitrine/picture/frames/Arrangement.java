@@ -1,0 +1,52 @@
+package dev.vitrine.picture.frames;
+
+import dev.vitrine.picture.frames.cards.CardHeader;
+import dev.vitrine.picture.frames.cards.ReplicaShape;
+import dev.vitrine.picture.frames.wires.Routes;
+import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.ZoomLevel;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.DrawingInput;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.TakenPlaces;
+
+import java.util.List;
+
+/// Where things are on the stage, for what moves over it: [CardStage], [GridStage] or [FlowStage].
+public sealed interface Arrangement permits CardStage, GridStage, FlowStage {
+
+    StageContent content();
+
+    ZoomLevel level();
+
+    /// The cards or columns of the brokers, in the order of their ids.
+    default List<Box> cards() {
+        return List.of();
+    }
+
+    /// Of the brokers, in the same order.
+    default List<CardHeader.Name> names() {
+        return List.of();
+    }
+
+    /// A shape for each replica that is drawn.
+    default List<ReplicaShape> replicaShapes() {
+        return List.of();
+    }
+
+    Routes routes();
+
+    /// The line for a note on the requests.
+    default Box noteLine() {
+        return new Box(0, 0, 0, 0);
+    }
+
+    /// Draws the requests that wait in the network. Some of them move.
+    default void drawHeld(DrawingBuilder drawing, DrawingInput input, TakenPlaces taken) {}
+
+    /// @param pointedOut the elements of `Rings`
+    default Dimming dimming(List<DrawnElement> pointedOut, List<DrawnElement> elements) {
+        return Dimming.of(pointedOut, elements, content(), List.of(), 0);
+    }
+}

@@ -1,0 +1,174 @@
+package dev.vitrine.picture.frames;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.picture.frames.cards.BrokerCards;
+import dev.vitrine.picture.frames.cards.CardHeader;
+import dev.vitrine.picture.frames.cards.CopyLines;
+import dev.vitrine.picture.frames.cards.InSyncFrame;
+import dev.vitrine.picture.frames.cards.MajorityFrame;
+import dev.vitrine.picture.frames.cards.ReplicaShape;
+import dev.vitrine.picture.frames.clients.ClientColumns;
+import dev.vitrine.picture.frames.geometry.StageGeometry;
+import dev.vitrine.picture.frames.grid.GridButton;
+import dev.vitrine.picture.frames.parts.ClientPlaces;
+import dev.vitrine.picture.frames.parts.Legend;
+import dev.vitrine.picture.frames.parts.TurnButtons;
+import dev.vitrine.picture.frames.wires.HeldFrames;
+import dev.vitrine.picture.frames.wires.LineSigns;
+import dev.vitrine.picture.frames.wires.LinkLines;
+import dev.vitrine.picture.frames.wires.NarrowWires;
+import dev.vitrine.picture.frames.wires.RefusedLines;
+import dev.vitrine.picture.frames.wires.Routes;
+import dev.vitrine.picture.scene.Highlight;
+import dev.vitrine.picture.scene.ReceivedRecords;
+import dev.vitrine.picture.scene.RecordContents;
+import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.ZoomLevel;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.DrawingInput;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.TakenPlaces;
+import dev.vitrine.picture.shapes.TextMeasure;
+import dev.vitrine.picture.signs.Placer;
+import dev.vitrine.picture.signs.rules.SignRules;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/// The brokers as cards, one below the other, so that equal offsets stand above each other.
+public record CardStage(
+        StageContent content, StageGeometry geometry, BrokerCards brokers, Routes routes)
+        implements Arrangement {
+
+    public static StageDrawing draw(
+            DrawingInput input,
+            StageContent content,
+            RecordContents contents,
+            StageGeometry geometry,
+            ReceivedRecords received,
+            TextMeasure measure) {
+        Layers layers = Layers.of(measure, input.snapshot());
+        DrawingBuilder below = layers.below();
+        DrawingBuilder above = layers.above();
+        Placer placer = layers.placer();
+        Highlight highlight = Highlight.of(input.snapshot(), input.selection());
+        BrokerCards brokers =
+                new BrokerCards(
+                        above,
+                        input.palette(),
+                        content,
+                        geometry,
+                        highlight,
+                        input.highlight(),
+                        contents,
+                        placer);
+        brokers.draw();
+        CopyLines.draw(above, content, geometry, placer.taken());
+        InSyncFrame.aroundCards(below, above, content, geometry, brokers, placer);
+        new MajorityFrame(above, content, highlight)
+                .draw(geometry.strip(content.controllers().size()));
+        ClientColumns clients =
+                new ClientColumns(
+                        above, content, highlight, input.pointedOut(), received, contents);
+        ClientPlaces places = clients.draw(geometry.clients(), geometry.groups());
+        SignRules rules = new SignRules(content, contents);
+        clients.addNotes(placer, rules::ofClient);
+        Routes routes;
+        if (content.isNarrow()) {
+            NarrowWires wires = new NarrowWires(content, geometry, brokers, places);
+            wires.draw(below);
+            routes = wires;
+        } else {
+            LinkLines lines = new LinkLines(below, content, geometry, brokers, places, highlight);
+            lines.draw();
+            new RefusedLines(above, content, geometry, brokers, places, placer.taken()).draw();
+            LineSigns.draw(layers.top(), input.palette(), content, lines, placer.taken());
+            if (content.hasLanes() && content.isFocused()) {
+                List<DrawnElement> drawn =
+                        Stream.of(above, layers.top())
+                                .flatMap(layer ->
+                                        layer
+                                                .drawing(input.width(), geometry.height())
+                                                .elements()
+                                                .stream())
+                                .toList();
+                clients.addMoreNotes(placer, client -> rules.besideLanes(client, drawn));
+            }
+            routes = lines;
+        }
+        if (content.options().isLesson()) {
+            // The lesson explains the signs.
+            TurnButtons.draw(above, content, geometry.legend());
+        } else {
+            new Legend(above, input.palette(), geometry.legend()).ofLogs();
+        }
+        if (content.opened() != null) {
+            backButton(above, geometry.clients().x());
+        }
+        return layers.finish(
+                new CardStage(content, geometry, brokers, routes),
+                input.width(),
+                geometry.height(),
+                highlight,
+                contents);
+    }
+
+    private static void backButton(DrawingBuilder drawing, double x) {
+        String text = "‹ " + say("All partitions");
+        double y = DrawingBuilder.PILL_HEIGHT / 2;
+        Box box = drawing.pill(x + drawing.pillWidth(text) / 2, y, text, Ink.ACCENT, true);
+        drawing.add(
+                new DrawnElement(
+                                "all-partitions",
+                                DrawnElement.Role.BUTTON,
+                                text,
+                                "",
+                                say("All partitions"),
+                                box)
+                        .with(new GridButton.Close()));
+    }
+
+    @Override
+    public ZoomLevel level() {
+        return geometry.level();
+    }
+
+    @Override
+    public List<Box> cards() {
+        return geometry.cards();
+    }
+
+    @Override
+    public List<CardHeader.Name> names() {
+        return brokers.names();
+    }
+
+    @Override
+    public List<ReplicaShape> replicaShapes() {
+        return brokers.replicaShapes();
+    }
+
+    @Override
+    public Box noteLine() {
+        Box line = geometry.legend();
+        return new Box(geometry.clients().x(), line.y(), geometry.clients().width(), line.height());
+    }
+
+    @Override
+    public void drawHeld(DrawingBuilder drawing, DrawingInput input, TakenPlaces taken) {
+        if (content.options().showsAll() && routes instanceof LinkLines lines) {
+            new HeldFrames(lines, geometry, content.nodes(), input.selection())
+                    .draw(drawing, input, content.options(), taken);
+        } else if (content.options().showsInternals()) {
+            HeldFrames.countAt(drawing, input.snapshot().traffic(), content.brokers(), cards());
+        }
+    }
+
+    @Override
+    public Dimming dimming(List<DrawnElement> pointedOut, List<DrawnElement> elements) {
+        return Dimming.of(pointedOut, elements, content, geometry.cards(), geometry.pitch());
+    }
+}

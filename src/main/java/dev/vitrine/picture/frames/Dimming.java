@@ -1,0 +1,134 @@
+package dev.vitrine.picture.frames;
+
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.picture.scene.Pulsing;
+import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.projection.snapshot.Subject;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Dims everything on a lesson's stage that the step does not point at.
+///
+/// A half transparent plate covers the stage, and what the step points at is drawn above it. The
+/// other shapes stay as they are, so a change on the stage repaints only its own area.
+record Dimming(List<Box> bright, List<Shape> grounds) {
+    /// More would make dimmed words hard to read in the dark theme.
+    private static final double SHARE = 0.35;
+
+    /// How far shapes may reach out of the card or the row to which they belong.
+    private static final double REACH = 6;
+
+    private static final double RADIUS = 8;
+
+    /// A step that points only at one client or group is also about the topics that it uses.
+    static List<Subject> withTopics(List<Subject> pointedOut, Snapshot snapshot) {
+        if (pointedOut.size() != 1) {
+            return pointedOut;
+        }
+        Stream<Subject> topics =
+                snapshot.clients().stream()
+                        .filter(client ->
+                                pointedOut.contains(new Subject.OfClient(client.name()))
+                                        || pointedOut.contains(new Subject.OfGroup(client.group())))
+                        .flatMap(client -> client.topics().stream())
+                        .distinct()
+                        .map(Subject.OfTopic::new);
+        return Stream.concat(pointedOut.stream(), topics).toList();
+    }
+
+    /// @param pointedOut the elements of `Rings`
+    /// @param elements all those of the cards
+    /// @param cards those whose rows are `pitch` high; none in the grid
+    static Dimming of(
+            List<DrawnElement> pointedOut,
+            List<DrawnElement> elements,
+            StageContent content,
+            List<Box> cards,
+            double pitch) {
+        List<Box> bright = new ArrayList<>();
+        List<Shape> grounds = new ArrayList<>();
+        for (DrawnElement ring : pointedOut) {
+            Box box = ring.bounds();
+            for (int i = 0; i < cards.size(); i++) {
+                Box card = cards.get(i);
+                boolean isRow = card.contains(box.centreX(), box.centreY()) && !box.contains(card);
+                int rows = content.rowsOn(content.brokers().get(i).id()).size();
+                if (isRow && box.height() > (rows - 0.5) * pitch) {
+                    // The step speaks of all rows, so the header belongs to them.
+                    box = card.inset(-REACH / 2);
+                } else if (isRow) {
+                    boolean up = content.brokers().get(i).isUp();
+                    Tint ground = Tint.of(up ? Ink.CARD : Ink.DEAD_CARD);
+                    grounds.add(new Shape.Plate(box, RADIUS, ground, null, 0, Shape.Dash.SOLID));
+                }
+            }
+            bright.add(box);
+        }
+        if (!bright.isEmpty()) {
+            elements.stream()
+                    .filter(Pulsing::isOfTurn)
+                    .map(DrawnElement::bounds)
+                    .forEach(bright::add);
+            elements.stream().flatMap(each -> betweenCards(each, cards)).forEach(bright::add);
+        }
+        return new Dimming(bright, grounds);
+    }
+
+    /// The signs between the cards reach into them. If they were dimmed, a bright card would cover
+    /// a part of their words.
+    private static Stream<Box> betweenCards(DrawnElement element, List<Box> cards) {
+        Sign sign = element.value() instanceof SignMeaning meaning ? meaning.sign() : null;
+        Box box = element.bounds();
+        if (sign == null || cards.stream().anyMatch(card -> card.contains(box))) {
+            return Stream.empty();
+        }
+        if (sign == Sign.ISR) {
+            return Stream.of(new Box(box.x(), box.y(), box.width(), DrawingBuilder.PILL_HEIGHT));
+        }
+        return sign == Sign.COPY_LINE || sign == Sign.BARRIER ? Stream.of(box) : Stream.empty();
+    }
+
+    /// @param layers from bottom to top
+    List<Shape> apply(List<Drawing> layers) {
+        List<Shape> shapes = new ArrayList<>();
+        List<Shape> above = new ArrayList<>();
+        for (Drawing layer : layers) {
+            for (Shape shape : layer.shapes()) {
+                (!bright.isEmpty() && isBright(shape) ? above : shapes).add(shape);
+            }
+        }
+        if (bright.isEmpty()) {
+            return shapes;
+        }
+        Drawing first = layers.getFirst();
+        Box stage = new Box(0, 0, first.width(), first.height());
+        Shape plate = new Shape.Plate(stage, 0, Tint.of(Ink.STAGE), null, 0, Shape.Dash.SOLID);
+        shapes.add(new Shape.Translucent(SHARE, List.of(plate)));
+        shapes.addAll(grounds);
+        shapes.addAll(above);
+        return shapes;
+    }
+
+    private boolean isBright(Shape shape) {
+        if (shape instanceof Shape.Wire wire) {
+            return isBright(wire.x1(), wire.y1()) && isBright(wire.x2(), wire.y2());
+        }
+        Box box = shape.bounds();
+        return bright.stream().anyMatch(each -> each.inset(-REACH).contains(box));
+    }
+
+    private boolean isBright(double x, double y) {
+        return bright.stream().anyMatch(each -> each.inset(-REACH).contains(x, y));
+    }
+}

@@ -1,0 +1,139 @@
+package dev.vitrine.picture.frames;
+
+import dev.vitrine.picture.frames.clients.ClientState;
+import dev.vitrine.picture.frames.parts.ClientPlaces;
+import dev.vitrine.picture.frames.parts.TurnButtons;
+import dev.vitrine.picture.frames.topics.FlowLayout;
+import dev.vitrine.picture.frames.wires.Routes;
+import dev.vitrine.picture.logs.LogDrawing;
+import dev.vitrine.picture.scene.Highlight;
+import dev.vitrine.picture.scene.NamedElements;
+import dev.vitrine.picture.scene.RecordContents;
+import dev.vitrine.picture.scene.StageClient;
+import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.ZoomLevel;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.DrawingInput;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.TextMeasure;
+import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.picture.signs.LogSite;
+import dev.vitrine.picture.signs.Note;
+import dev.vitrine.picture.signs.Place;
+import dev.vitrine.picture.signs.rules.SignRules;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Subject;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/// The stage of a chapter that asks for topics and programs. It has no brokers, and no records
+/// travel.
+public record FlowStage(StageContent content) implements Arrangement {
+    private static final double LAST_LINE = 32;
+    private static final double PADDING = 8;
+
+    public static StageDrawing draw(
+            DrawingInput input,
+            StageContent content,
+            RecordContents contents,
+            TextMeasure measure) {
+        content.arrangeAsTopics();
+        Layers layers = Layers.of(measure, input.snapshot());
+        SignRules rules = new SignRules(content, contents);
+        FlowLayout flow = new FlowLayout(LAST_LINE);
+        flow.setContents(contents);
+        content.outlook()
+                .producers()
+                .forEach(plan -> flow.await(plan.name(), "", List.of(plan.topic()), List.of()));
+        content.outlook()
+                .consumers()
+                .forEach(plan ->
+                        flow.await(
+                                plan.name(),
+                                plan.group(),
+                                Stream.of(plan.output().topic())
+                                        .filter(topic -> !topic.isEmpty())
+                                        .toList(),
+                                plan.topics()));
+        flow.setWords(
+                new FlowLayout.LogWords() {
+                    @Override
+                    public String nameOf(String id) {
+                        return content.nameOf(id);
+                    }
+
+                    @Override
+                    public long expected(String topic) {
+                        return content.outlook().logs().records().getOrDefault(topic, 0L);
+                    }
+
+                    @Override
+                    public void add(PartitionView partition, LogDrawing log, Box line) {
+                        LogSite site = new LogSite(log, List.of(), List.of(line), Map.of());
+                        rules.ofReplica(
+                                        partition,
+                                        log.row().log().node(),
+                                        log.row(),
+                                        log.row().cells(log.track().window()))
+                                .forEach(note -> site.add(layers.placer(), note));
+                    }
+                });
+        double height = flow.draw(layers.above(), layers.placer().taken(), input);
+        List<DrawnElement> cards = layers.above().drawing(input.width(), height).elements();
+        for (StageClient client :
+                Stream.concat(
+                                StageClient.left(content).stream(),
+                                StageClient.right(content).stream())
+                        .toList()) {
+            List<Note> notes =
+                    new ArrayList<>(
+                            client.view() == null ? List.of() : rules.ofClient(client.view()));
+            Stream.ofNullable(ClientState.of(client, content, contents))
+                    .map(state -> content.marked(state.note(client.name())))
+                    .filter(Note::isNamed)
+                    .forEach(notes::add);
+            for (DrawnElement each :
+                    NamedElements.ofThing(new Subject.OfClient(client.name()), cards)) {
+                notes.forEach(note -> layers.placer().add(note, places(each.bounds())));
+            }
+        }
+        TurnButtons.draw(
+                layers.above(), content, new Box(0, height - LAST_LINE, input.width(), LAST_LINE));
+        return layers.finish(
+                new FlowStage(content),
+                input.width(),
+                height,
+                Highlight.of(input.snapshot(), null),
+                contents);
+    }
+
+    /// The cards stand close together, so a note is on its own card if that has room.
+    private static List<Place> places(Box card) {
+        double height = DrawingBuilder.PILL_HEIGHT;
+        Box line =
+                new Box(
+                        card.x() + PADDING,
+                        card.bottom() - PADDING - height,
+                        card.width() - 2 * PADDING,
+                        height);
+        return Stream.concat(
+                        Stream.of(Place.leftIn(line, Tint.of(Ink.CARD))),
+                        ClientPlaces.around(card, false).stream())
+                .toList();
+    }
+
+    @Override
+    public ZoomLevel level() {
+        return ZoomLevel.RECORDS;
+    }
+
+    @Override
+    public Routes routes() {
+        return Routes.NONE;
+    }
+}

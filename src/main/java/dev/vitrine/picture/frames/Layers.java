@@ -1,0 +1,51 @@
+package dev.vitrine.picture.frames;
+
+import dev.vitrine.picture.scene.Highlight;
+import dev.vitrine.picture.scene.RecordContents;
+import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.TakenPlaces;
+import dev.vitrine.picture.shapes.TextMeasure;
+import dev.vitrine.picture.signs.Callout;
+import dev.vitrine.picture.signs.Placer;
+import dev.vitrine.projection.snapshot.Snapshot;
+
+/// The layers of the stage at rest, and the placer that knows them all.
+///
+/// @param below the wires, which lie below what travels
+/// @param above the cards and their words
+/// @param top what lies on the lines, and is never dimmed
+record Layers(DrawingBuilder below, DrawingBuilder above, DrawingBuilder top, Placer placer) {
+    static Layers of(TextMeasure measure, Snapshot snapshot) {
+        DrawingBuilder below = new DrawingBuilder(measure);
+        DrawingBuilder above = new DrawingBuilder(measure, snapshot);
+        DrawingBuilder top = new DrawingBuilder(measure);
+        return new Layers(below, above, top, new Placer(above, new TakenPlaces(below, above, top)));
+    }
+
+    /// Places the notes, and then the words of the lesson and the marks of its question.
+    StageDrawing finish(
+            Arrangement arrangement,
+            double width,
+            double height,
+            Highlight highlight,
+            RecordContents contents) {
+        StageContent content = arrangement.content();
+        Box area = new Box(0, 0, width, height);
+        placer.draw(area);
+        Drawing cards = above.drawing(width, height);
+        Callout callout = new Callout(top, placer.taken(), area);
+        Pins.draw(callout, cards, content);
+        AnswerMarks.draw(callout, below, cards, content.options().answers());
+        return new StageDrawing(
+                below.drawing(width, height),
+                cards,
+                top.drawing(width, height),
+                placer.taken(),
+                arrangement,
+                highlight,
+                contents);
+    }
+}

@@ -1,0 +1,174 @@
+package dev.vitrine.picture.frames;
+
+import dev.vitrine.lesson.Reference;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.picture.scene.NamedElements;
+import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.picture.shapes.TakenPlaces;
+import dev.vitrine.picture.shapes.TextMeasure;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.picture.signs.Callout;
+import dev.vitrine.picture.signs.Dropped;
+import dev.vitrine.picture.signs.PinArrow;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Subject;
+
+import java.util.List;
+import java.util.Optional;
+
+/// Draws the words that a lesson pins to things, on top of a finished drawing. The player passes a
+/// pin on only when the facts of its step hold.
+public final class Pins {
+
+    private static final double WIDTH_MAX = 260;
+
+    /// Around the records that a word is about.
+    private static final double FRAME = 2;
+
+    private static final double FRAME_RADIUS = 7;
+
+    private static final double INTO_BROKER = 26;
+
+    /// What a pin stands at.
+    private record End(Box box, DrawnElement.Role role) {
+        /// Brokers stand close together, so an arrow that ends outside of one could mean its
+        /// neighbour.
+        Box forArrow() {
+            return role == DrawnElement.Role.BROKER
+                    ? box.inset(Math.min(INTO_BROKER, box.height() / 3))
+                    : box;
+        }
+    }
+
+    private Pins() {}
+
+    /// A chart that replaces the brokers, with its pins.
+    public static Drawing onChart(Drawing chart, StageContent content, TextMeasure measure) {
+        DrawingBuilder drawing = new DrawingBuilder(measure);
+        chart.shapes().forEach(drawing::add);
+        chart.elements().forEach(drawing::add);
+        Box area = new Box(0, 0, chart.width(), chart.height());
+        draw(new Callout(drawing, new TakenPlaces(drawing), area), chart, content);
+        return drawing.drawing(chart.width(), chart.height());
+    }
+
+    static void draw(Callout callout, Drawing stage, StageContent content) {
+        DrawingBuilder drawing = callout.drawing();
+        List<Reference> pins =
+                content.options().references().stream()
+                        .filter(each -> each.sign() == Sign.PIN)
+                        .toList();
+        for (int i = 0; i < pins.size(); i++) {
+            Reference pin = pins.get(i);
+            List<End> ends =
+                    pin.ends().stream()
+                            .flatMap(end -> end(end, stage, content.snapshot()).stream())
+                            .toList();
+            if (ends.isEmpty() || ends.size() < pin.ends().size()) {
+                continue;
+            }
+            for (End end : ends) {
+                if (end.role == DrawnElement.Role.RECORD || isEmptyLog(end, stage)) {
+                    drawing.add(
+                            new Shape.Plate(
+                                    end.box.inset(-FRAME),
+                                    FRAME_RADIUS,
+                                    null,
+                                    Tint.of(Ink.ACCENT),
+                                    FRAME,
+                                    Shape.Dash.SOLID));
+                }
+            }
+            String text = drawing.fit(pin.phrase(), WIDTH_MAX, TextStyle.STRONG);
+            End start = ends.getFirst();
+            Optional<Box> onArrow =
+                    ends.size() == 1
+                            ? Optional.empty()
+                            : new PinArrow(
+                                            callout,
+                                            start.forArrow(),
+                                            ends.getLast().forArrow(),
+                                            otherBrokers(ends, stage))
+                                    .draw(text, Ink.ACCENT);
+            SignMeaning meaning =
+                    new SignMeaning(Sign.PIN, pin.subjects(), pin.offsets(), Ink.ACCENT);
+            if (ends.size() > 1 && onArrow.isEmpty()) {
+                drawing.add(new Dropped(meaning, Dropped.Cause.NO_ARROW).element("pin-" + i));
+            }
+            drawing.sign(
+                    "pin-" + i,
+                    text,
+                    onArrow.orElseGet(() -> beside(start, text, callout, stage)),
+                    meaning);
+        }
+    }
+
+    /// It has no edge that a word could point to.
+    private static boolean isEmptyLog(End end, Drawing stage) {
+        return end.role == DrawnElement.Role.REPLICA
+                && stage.elements().stream()
+                        .noneMatch(each ->
+                                each.role() == DrawnElement.Role.RECORD
+                                        && each.bounds().overlaps(end.box));
+    }
+
+    private static List<Box> otherBrokers(List<End> ends, Drawing stage) {
+        return stage.elements().stream()
+                .filter(each -> each.role() == DrawnElement.Role.BROKER)
+                .map(DrawnElement::bounds)
+                .filter(card -> ends.stream().noneMatch(end -> card.overlaps(end.box)))
+                .toList();
+    }
+
+    private static Box beside(End thing, String text, Callout callout, Drawing stage) {
+        if (thing.role == DrawnElement.Role.RECORD) {
+            return callout.drawAtRecords(thing.box, text, Ink.ACCENT);
+        }
+        boolean isLog = thing.role == DrawnElement.Role.REPLICA;
+        return written(text, thing.box, stage)
+                .orElseGet(() -> callout.draw(thing.box, isLog, text, Ink.ACCENT));
+    }
+
+    /// Where a thing has the word already.
+    private static Optional<Box> written(String word, Box thing, Drawing stage) {
+        return stage.labels().stream()
+                .filter(label -> label.text().equalsIgnoreCase(word) && thing.contains(label.box()))
+                .map(label -> label.box().inset(-FRAME))
+                .findFirst();
+    }
+
+    /// Of several replicas, the leader stands for the partition.
+    private static Optional<End> end(Reference thing, Drawing stage, Snapshot snapshot) {
+        List<DrawnElement> all = NamedElements.of(thing, stage.elements()).elements();
+        List<DrawnElement> leading =
+                all.stream().filter(each -> isOfLeader(each, snapshot)).toList();
+        List<DrawnElement> meant = leading.isEmpty() ? all : leading;
+        if (meant.isEmpty()) {
+            return Optional.empty();
+        }
+        DrawnElement first = meant.getFirst();
+        return Optional.of(
+                thing.sign() == Sign.RECORDS
+                        ? new End(
+                                Box.union(meant.stream().map(DrawnElement::bounds).toList()),
+                                DrawnElement.Role.RECORD)
+                        : new End(first.bounds(), first.role()));
+    }
+
+    private static boolean isOfLeader(DrawnElement element, Snapshot snapshot) {
+        if (element.subject() instanceof Subject.OfReplica(String topic, int number, int node)) {
+            PartitionView partition = snapshot.partition(topic, number);
+            return partition != null && partition.leader() == node;
+        }
+        return false;
+    }
+}

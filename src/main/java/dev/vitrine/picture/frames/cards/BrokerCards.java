@@ -1,0 +1,343 @@
+package dev.vitrine.picture.frames.cards;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.picture.frames.geometry.StageGeometry;
+import dev.vitrine.picture.frames.parts.Countdowns;
+import dev.vitrine.picture.frames.parts.Tooltips;
+import dev.vitrine.picture.scene.Highlight;
+import dev.vitrine.picture.scene.RecordContents;
+import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.NumberFormats;
+import dev.vitrine.picture.shapes.Palette;
+import dev.vitrine.picture.shapes.RecordHighlight;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.picture.signs.Note;
+import dev.vitrine.picture.signs.Place;
+import dev.vitrine.picture.signs.Placer;
+import dev.vitrine.picture.signs.rules.SignRules;
+import dev.vitrine.projection.snapshot.Snapshot.NodeView;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Subject;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Draws the brokers' cards: a frame, a header, and the replicas as rows.
+public final class BrokerCards {
+    private static final double RADIUS = 12;
+    private static final double SELECTED_EDGE = 2;
+    private static final double FOOT_LINE = 14;
+    private static final double NOTE_AIR = 8;
+
+    private final DrawingBuilder drawing;
+    private final StageContent content;
+    private final StageGeometry geometry;
+    private final Highlight highlight;
+    private final List<ReplicaShape> replicaShapes = new ArrayList<>();
+    private final List<CardHeader.Name> names = new ArrayList<>();
+    private final CardRows rows;
+    private final Placer placer;
+    private final SignRules rules;
+
+    private final Map<Integer, Box> cardOf = new LinkedHashMap<>();
+
+    public BrokerCards(
+            DrawingBuilder drawing,
+            Palette palette,
+            StageContent content,
+            StageGeometry geometry,
+            Highlight highlight,
+            RecordHighlight wanted,
+            RecordContents contents,
+            Placer placer) {
+        this.placer = placer;
+        this.rules = new SignRules(content, contents);
+        this.drawing = drawing;
+        this.content = content;
+        this.geometry = geometry;
+        this.highlight = highlight;
+        this.rows =
+                new CardRows(
+                        drawing,
+                        palette,
+                        content,
+                        geometry,
+                        highlight,
+                        replicaShapes,
+                        wanted,
+                        contents,
+                        placer);
+
+        place();
+    }
+
+    /// Places cards and rows before anything is drawn, since the wires under the cards end at the
+    /// rows.
+    private void place() {
+        List<NodeView> brokers = content.brokers();
+        for (int i = 0; i < brokers.size(); i++) {
+            Box card = geometry.cards().get(i);
+            cardOf.put(brokers.get(i).id(), card);
+            rows.place(brokers.get(i), card);
+        }
+    }
+
+    public @Nullable Box card(int node) {
+        return cardOf.get(node);
+    }
+
+    /// The replicas that were drawn.
+    public List<ReplicaShape> replicaShapes() {
+        return replicaShapes;
+    }
+
+    /// The brokers' names, in their order.
+    public List<CardHeader.Name> names() {
+        return names;
+    }
+
+    /// The height at which a replica's wires end; at the header when its row is not shown.
+    public double wireY(int node, TopicPartition id) {
+        Double y = rows.wireY(node, id);
+        return y == null ? headerY(node) : y;
+    }
+
+    public double headerY(int node) {
+        Box card = cardOf.get(node);
+        return card == null ? 0 : nameY(card);
+    }
+
+    private double nameY(Box card) {
+        return card.y() + geometry.header().nameY();
+    }
+
+    public void draw() {
+        for (NodeView node : content.brokers()) {
+            Box card = cardOf.get(node.id());
+            if (card != null) {
+                card(node, card);
+            }
+        }
+    }
+
+    private void card(NodeView node, Box card) {
+        boolean gone = !node.isUp();
+        Ink ground = gone ? Ink.DEAD_CARD : Ink.CARD;
+        boolean selected = highlight.has(new Subject.OfNode(node.id()));
+        Tint edge = Tint.of(selected ? Ink.ACCENT : gone ? Ink.DEAD_BORDER : Ink.CARD_BORDER);
+        Shape.Dash dash = gone && !selected ? Shape.Dash.DASHED : Shape.Dash.SOLID;
+        drawing.add(
+                new Shape.Plate(
+                        card, RADIUS, Tint.of(ground), edge, selected ? SELECTED_EDGE : 1, dash));
+        drawing.add(element(content, node, card));
+        double secondY = card.y() + geometry.header().secondY();
+        CardHeader header =
+                new CardHeader(
+                        drawing,
+                        content,
+                        node,
+                        card,
+                        padding(),
+                        Tint.of(ground),
+                        nameY(card),
+                        secondY);
+        names.add(header.name());
+        double x = header.draw();
+        Box name = geometry.nameLine(card);
+        // What has no room in the header takes the last line of the card.
+        List<Place> places =
+                Stream.of(
+                                name,
+                                new Box(
+                                        name.x(),
+                                        card.bottom() - name.height() - NOTE_AIR / 2,
+                                        name.width(),
+                                        name.height()))
+                        .map(line -> Place.leftIn(line, Tint.of(ground)))
+                        .toList();
+        rules.ofBroker(node).forEach(note -> placer.add(note, places));
+        new Countdowns(content).of(node).ifPresent(its -> its.add(drawing, placer, places));
+        if (geometry.header().hasSecond()
+                && !content.options().isLesson()
+                && !content.rowsOn(node.id()).isEmpty()) {
+            summary(node, card, x, secondY, ground);
+        }
+        asRows(node, card, ground);
+    }
+
+    public static DrawnElement element(StageContent content, NodeView node, Box card) {
+        String internal = internal(content, node);
+        return new DrawnElement(
+                "broker-" + node.id(),
+                DrawnElement.Role.BROKER,
+                say("Broker %s", node.id()),
+                node.state().name(),
+                Tooltips.of(node, content) + (internal.isEmpty() ? "" : "\n" + internal),
+                card,
+                new Subject.OfNode(node.id()));
+    }
+
+    private double padding() {
+        return rows.padding();
+    }
+
+    /// The number of replicas on a broker, on the second line from `x` on.
+    private void summary(NodeView node, Box card, double x, double y, Ink ground) {
+        List<PartitionView> here = content.rowsOn(node.id());
+        long leaders = here.stream().filter(each -> each.leader() == node.id()).count();
+        String lead = say("%s {leader|leaders}", NumberFormats.grouped(leaders));
+        long followers = here.size() - leaders;
+        String follow = say("%s {follower|followers}", NumberFormats.grouped(followers));
+        String words =
+                node.isUp()
+                        ? lead + " · " + follow
+                        : say("%s offline {replica|replicas}", NumberFormats.grouped(here.size()));
+        double room = card.right() - padding() - x;
+        if (node.isUp() && drawing.width(words, TextStyle.SMALL) > room) {
+            words = lead;
+        }
+        if (drawing.width(words, TextStyle.SMALL) > room && x > card.x() + padding()) {
+            // Badges take the room, and the first letters alone would say nothing.
+            return;
+        }
+        String text = drawing.fit(words, room, TextStyle.SMALL);
+        drawing.label(x, y, text, TextStyle.SMALL, mutedOn(ground), Tint.of(ground));
+    }
+
+    private void asRows(NodeView node, Box card, Ink ground) {
+        int drawn = rows.draw(node, card, ground);
+        List<PartitionView> rest = rows.hidden(node);
+        if (!rest.isEmpty()) {
+            double y = rows.rowCentre(card, drawn);
+            OverflowLine.draw(drawing, content, node, rest, card, padding(), y, ground);
+            drawn++;
+        }
+        if (card.height() <= geometry.header().height()) {
+            noteInHeader(node, card, ground);
+        } else if (drawn == 0) {
+            if (!isSaidByRule(node)) {
+                note(card, rows.rowCentre(card, 0), emptyText(node), mutedOn(ground), ground);
+            }
+            drawn++;
+        }
+        double y =
+                card.y()
+                        + geometry.header().height()
+                        + drawn * geometry.pitch()
+                        + geometry.footHeight() / 2;
+        foot(node, card, y, ground);
+    }
+
+    /// For a card that is only its header.
+    private void noteInHeader(NodeView node, Box card, Ink ground) {
+        SignMeaning meaning =
+                SignMeaning.of(Sign.NOTE, mutedOn(ground), new Subject.OfNode(node.id()));
+        if (!isSaidByRule(node)) {
+            placer.add(
+                    Note.of("empty-" + node.id(), Note.Look.QUIET, meaning, emptyText(node)),
+                    List.of(Place.leftIn(geometry.nameLine(card), Tint.of(ground))));
+        }
+    }
+
+    /// Whether `TopicRule` says that a broker has no replica.
+    private boolean isSaidByRule(NodeView node) {
+        return content.options().refersTo(Sign.NO_REPLICA, new Subject.OfNode(node.id()));
+    }
+
+    private String emptyText(NodeView node) {
+        if (content.opened() != null) {
+            return say("no replica of %s", content.opened());
+        }
+        if (content.leftOut().hasReplicaOn(node.id(), content.snapshot())) {
+            return say("only other topics");
+        }
+        // Once there are partitions, they may have been moved away from this broker.
+        return say(content.partitions().isEmpty() ? "no partitions yet" : "no partitions");
+    }
+
+    private void note(Box card, double centreY, String text, Ink ink, Ink ground) {
+        String fitting = drawing.fit(text, card.width() - 2 * padding(), TextStyle.SMALL);
+        drawing.label(
+                card.x() + padding(), centreY, fitting, TextStyle.SMALL, ink, Tint.of(ground));
+    }
+
+    /// Internal topics are one line with the number of their partitions. On a low stage only the
+    /// card's tip has it.
+    private void foot(NodeView node, Box card, double y, Ink ground) {
+        String words = internal(content, node);
+        if (words.isEmpty() || geometry.footHeight() == 0) {
+            return;
+        }
+        double room = card.width() - 2 * padding();
+        List<PartitionView> internal = content.internalOn(node.id());
+        String counts = counts(internal);
+        boolean isOneTopic =
+                internal.stream().map(each -> each.id().topic()).distinct().count() == 1;
+        String shortest =
+                isOneTopic
+                        ? counts
+                        : say("internal partitions ×%s", NumberFormats.grouped(internal.size()));
+        String written =
+                Stream.of(words, counts)
+                        .filter(each -> drawing.width(each, TextStyle.SMALL) <= room)
+                        .findFirst()
+                        .orElse(shortest);
+        note(card, y, written, mutedOn(ground), ground);
+        drawing.add(
+                new DrawnElement(
+                        "internal-" + node.id(),
+                        DrawnElement.Role.NOTE,
+                        words,
+                        "",
+                        say("%s on broker %s", words, node.id()),
+                        new Box(card.x() + padding(), y - FOOT_LINE / 2, room, FOOT_LINE),
+                        new Subject.OfNode(node.id())));
+        SignMeaning meaning =
+                SignMeaning.of(Sign.INTERNAL_TOPIC, Ink.ACCENT, new Subject.OfNode(node.id()));
+        if (content.options().refersTo(meaning)) {
+            double width = Math.min(room, drawing.width(written, TextStyle.SMALL));
+            Box box = new Box(card.x() + padding(), y - FOOT_LINE / 2, width, FOOT_LINE);
+            drawing.sign("internal-sign-" + node.id(), written, box, meaning);
+        }
+    }
+
+    private static String internal(StageContent content, NodeView node) {
+        List<PartitionView> internal = content.internalOn(node.id());
+        if (internal.isEmpty()) {
+            return "";
+        }
+        long led = internal.stream().filter(each -> each.leader() == node.id()).count();
+        return counts(internal)
+                + (led == 0 ? "" : " · " + say("leads %s", NumberFormats.grouped(led)));
+    }
+
+    /// `__consumer_offsets ×3, __transaction_state ×2`
+    private static String counts(List<PartitionView> partitions) {
+        Map<String, Long> byTopic = new TreeMap<>();
+        partitions.forEach(each -> byTopic.merge(each.id().topic(), 1L, Long::sum));
+        return byTopic.entrySet().stream()
+                .map(each -> each.getKey() + " ×" + NumberFormats.grouped(each.getValue()))
+                .collect(Collectors.joining(", "));
+    }
+
+    private static Ink mutedOn(Ink ground) {
+        return ground == Ink.DEAD_CARD ? Ink.DEAD_TEXT : Ink.MUTED;
+    }
+}

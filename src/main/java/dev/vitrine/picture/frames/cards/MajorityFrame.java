@@ -1,0 +1,99 @@
+package dev.vitrine.picture.frames.cards;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.picture.frames.geometry.ControllerStrip;
+import dev.vitrine.picture.frames.parts.Tooltips;
+import dev.vitrine.picture.scene.Highlight;
+import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.projection.snapshot.Majority;
+import dev.vitrine.projection.snapshot.Snapshot.NodeView;
+import dev.vitrine.projection.snapshot.Subject;
+
+import java.util.List;
+
+/// Draws the controllers that are no brokers: round cards in a frame that says whether they are a
+/// majority.
+public record MajorityFrame(DrawingBuilder drawing, StageContent content, Highlight highlight) {
+    private static final double RADIUS = 21;
+    private static final double CARD_RADIUS = 16;
+    private static final double EDGE = 2;
+    private static final double WASH = 0.13;
+    private static final double PADDING = 14;
+    private static final double NAME_Y = 16;
+    private static final double SECOND_Y = 37;
+
+    public void draw(ControllerStrip strip) {
+        List<NodeView> controllers = content.controllers();
+        if (controllers.isEmpty()) {
+            return;
+        }
+
+        frame(strip.frame());
+        for (int i = 0; i < controllers.size(); i++) {
+            card(controllers.get(i), strip.card(i), strip.hasTwoLines());
+        }
+        WaitingChanges.request(drawing, content, strip.request());
+    }
+
+    private void frame(Box frame) {
+        Majority majority = Majority.of(content.snapshot());
+        Ink edge = majority.isLost() ? Ink.DANGER : Ink.ACCENT;
+        Ink ink = majority.isLost() ? Ink.DANGER_TEXT : Ink.ACCENT;
+        Tint wash = Tint.mix(edge, WASH, Ink.STAGE);
+        drawing.add(new Shape.Plate(frame, RADIUS, wash, Tint.of(edge), EDGE, Shape.Dash.SOLID));
+        String text = words(majority);
+        if (drawing.pillWidth(text) > frame.width()) {
+            text = say("%s of %s run", majority.running(), majority.all());
+        }
+        Box box = frame.union(drawing.pill(frame.centreX(), frame.y(), text, ink, true));
+        drawing.sign("majority", text, box, SignMeaning.of(Sign.MAJORITY, ink));
+    }
+
+    private String words(Majority majority) {
+        if (!content.options().explains(Term.QUORUM)) {
+            return say("controllers: the active one chooses the leaders");
+        }
+        if (!majority.isLost()) {
+            return say("%s of %s controllers run: a majority", majority.running(), majority.all());
+        }
+        return say(
+                content.snapshot().controller().isKnown()
+                        ? "%s of %s controllers {1$runs|run}: no majority"
+                        : "%s of %s controllers {1$runs|run}: no majority, so none is active",
+                majority.running(),
+                majority.all());
+    }
+
+    private void card(NodeView node, Box card, boolean hasTwoLines) {
+        Subject subject = new Subject.OfNode(node.id());
+        boolean isSelected = highlight.has(subject);
+        Tint ground = Tint.of(node.isUp() ? Ink.CARD : Ink.DEAD_CARD);
+        Ink edge = isSelected ? Ink.ACCENT : node.isUp() ? Ink.CARD_BORDER : Ink.DEAD_BORDER;
+        Shape.Dash dash = node.isUp() || isSelected ? Shape.Dash.SOLID : Shape.Dash.DASHED;
+        drawing.add(
+                new Shape.Plate(
+                        card, CARD_RADIUS, ground, Tint.of(edge), isSelected ? EDGE : 1, dash));
+        drawing.add(
+                new DrawnElement(
+                        "broker-" + node.id(),
+                        DrawnElement.Role.BROKER,
+                        say("Controller %s", node.id()),
+                        node.state().name(),
+                        Tooltips.of(node, content),
+                        card,
+                        subject));
+        double second = hasTwoLines ? card.y() + SECOND_Y : Double.NaN;
+        new CardHeader(drawing, content, node, card, PADDING, ground, card.y() + NAME_Y, second)
+                .draw();
+    }
+}

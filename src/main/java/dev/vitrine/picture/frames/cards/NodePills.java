@@ -1,0 +1,67 @@
+package dev.vitrine.picture.frames.cards;
+
+import static dev.vitrine.text.Texts.english;
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.picture.frames.parts.CardBadge;
+import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.projection.snapshot.Snapshot.NodeState;
+import dev.vitrine.projection.snapshot.Snapshot.NodeView;
+import dev.vitrine.projection.snapshot.Subject;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+
+/// The pills beside a node's name. Each list has the forms of one pill, the longest first, and is
+/// empty if the node has no such pill.
+record NodePills(StageContent content, NodeView node) {
+    /// Of a controller that is no broker.
+    List<CardBadge> role() {
+        Subject subject = new Subject.OfNode(node.id());
+        String id = "controller-" + node.id();
+        if (node.broker() || node.state() != NodeState.RUNNING) {
+            return List.of();
+        }
+        if (content.snapshot().controller().node() == node.id()) {
+            SignMeaning active = SignMeaning.of(Sign.ACTIVE_CONTROLLER, Ink.ACCENT, subject);
+            return List.of(CardBadge.pill(id, say("active"), true, active));
+        }
+        if (!content.wants(Sign.STANDBY, Sign.ACTIVE_CONTROLLER)) {
+            return List.of();
+        }
+        SignMeaning standby = SignMeaning.of(Sign.STANDBY, Ink.MUTED, subject);
+        return List.of(CardBadge.pill(id, say("standby"), false, standby));
+    }
+
+    List<CardBadge> rack() {
+        if (node.rack().isEmpty()
+                || !content.options().explains(Term.RACK)
+                || !content.chapterWants(Sign.RACK, Sign.READS_FROM, Sign.REPLICA_LIST)) {
+            return List.of();
+        }
+        String id = "rack-" + node.id();
+        SignMeaning meaning = SignMeaning.of(Sign.RACK, Ink.TEXT, new Subject.OfNode(node.id()));
+        return List.of(
+                CardBadge.pill(id, say("rack: %s", node.rack()), true, meaning),
+                CardBadge.pill(id, node.rack(), true, meaning));
+    }
+
+    /// The state in a lesson; null while the node runs.
+    static @Nullable String word(NodeState state) {
+        return switch (state) {
+            case RUNNING -> null;
+            case PAUSED -> english("paused");
+            case STOPPING -> english("stopping");
+            case STOPPED -> english("stopped");
+            case KILLED -> english("killed");
+            case POWER_LOST -> english("power lost");
+            case DISK_FAILED -> english("disk failed");
+            case FAILED -> english("failed");
+        };
+    }
+}

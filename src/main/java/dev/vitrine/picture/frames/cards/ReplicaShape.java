@@ -1,0 +1,54 @@
+package dev.vitrine.picture.frames.cards;
+
+import dev.vitrine.picture.logs.ReplicaRole;
+import dev.vitrine.picture.scene.PartitionHealth;
+import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.Palette;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.projection.snapshot.Snapshot.NodeView;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+
+/// A replica as one shape, which moves when the zoom level changes.
+///
+/// @param id of its element
+/// @param box of its log or its cell
+/// @param on the background
+public record ReplicaShape(String id, Box box, Shape.Look look, Tint tint, Tint on) {
+    private static final double DEAD_SHARE = 0.6;
+
+    /// Solid: leader. Pale: follower. Hatched: out of sync. Crossed: its broker is down, or, in
+    /// red, the partition has no leader.
+    public static ReplicaShape of(
+            StageContent content,
+            Palette palette,
+            NodeView node,
+            PartitionView partition,
+            Box box,
+            Ink hue,
+            Tint on) {
+        String id = elementId(node, partition);
+        ReplicaRole role = ReplicaRole.of(node, partition);
+        if (role == ReplicaRole.GONE) {
+            Tint tint = Tint.mix(Ink.DEAD_TEXT, DEAD_SHARE, on);
+            return new ReplicaShape(id, box, Shape.Look.LOST, tint, on);
+        }
+        if (PartitionHealth.of(content, node, partition) == PartitionHealth.NO_LEADER) {
+            return new ReplicaShape(id, box, Shape.Look.LOST, Tint.of(Ink.DANGER), on);
+        }
+        return switch (role) {
+            case LEADER -> new ReplicaShape(id, box, Shape.Look.SOLID, Tint.of(hue), on);
+            case IN_SYNC ->
+                    new ReplicaShape(
+                            id, box, Shape.Look.SOLID, Tint.mix(hue, palette.paleShare(), on), on);
+            case OUT_OF_SYNC, GONE ->
+                    new ReplicaShape(id, box, Shape.Look.HATCHED, Tint.of(Ink.DANGER), on);
+        };
+    }
+
+    static String elementId(NodeView node, PartitionView partition) {
+        return "replica-" + partition.id() + "@" + node.id();
+    }
+}

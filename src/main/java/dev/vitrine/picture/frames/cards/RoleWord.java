@@ -1,0 +1,107 @@
+package dev.vitrine.picture.frames.cards;
+
+import static dev.vitrine.text.Texts.english;
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.picture.logs.ReplicaRole;
+import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.projection.snapshot.Snapshot.NodeView;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Subject;
+
+/// A replica's role as a word: `leader` or `follower`.
+record RoleWord(
+        Term term, String text, Ink ink, Tint fill, Tint edge, Shape.Dash dash, boolean isLarge) {
+    private static final double HEIGHT = 17;
+    private static final double LARGE_HEIGHT = 21;
+
+    private RoleWord(Term term, String text, Ink ink, Tint fill, Tint edge, Shape.Dash dash) {
+        this(term, text, ink, fill, edge, dash, false);
+    }
+
+    static RoleWord of(StageContent content, NodeView node, PartitionView partition, Tint on) {
+        ReplicaRole role = ReplicaRole.of(node, partition);
+        // A node that is down keeps its role until the controller elects another leader.
+        Term term = partition.leader() == node.id() ? Term.LEADER : Term.FOLLOWER;
+        String word = term == Term.LEADER ? english("leader") : english("follower");
+        // The only replica of a partition has nobody to follow.
+        boolean isAlone = partition.isOffline() && partition.replicas().size() == 1;
+        String text = isAlone ? say("no leader") : say(word);
+        Tint accent = Tint.of(Ink.ACCENT);
+        Tint card = Tint.of(Ink.CARD_BORDER);
+        Shape.Dash solid = Shape.Dash.SOLID;
+        return switch (role) {
+            case LEADER -> new RoleWord(term, text, Ink.ON_ACCENT, accent, accent, solid);
+            case IN_SYNC -> new RoleWord(term, text, Ink.MUTED, on, card, solid);
+            case OUT_OF_SYNC ->
+                    new RoleWord(
+                            term,
+                            text,
+                            Ink.WARNING_TEXT,
+                            on,
+                            Tint.of(Ink.WARNING),
+                            Shape.Dash.DASHED);
+            case GONE ->
+                    new RoleWord(term, text, Ink.DEAD_TEXT, on, Tint.of(Ink.DEAD_BORDER), solid);
+        };
+    }
+
+    RoleWord sized(boolean large) {
+        return new RoleWord(term, text, ink, fill, edge, dash, large);
+    }
+
+    private TextStyle style() {
+        return isLarge ? TextStyle.NAME : TextStyle.SMALL_STRONG;
+    }
+
+    /// The colours of the cells tell the roles. A focused stage has words for a leader that has
+    /// followers, and for what its chapter refers to.
+    boolean isShown(StageContent content, PartitionView partition) {
+        return content.options().explains(term)
+                && (term == Term.LEADER
+                        ? partition.replicas().size() > 1 || content.chapterWants(Sign.LEADER)
+                        : partition.isOffline()
+                                || content.chapterWants(Sign.FOLLOWER)
+                                || (ink != Ink.DEAD_TEXT
+                                        && content.chapterWants(
+                                                Sign.LEADER, Sign.BARRIER, Sign.ISR)));
+    }
+
+    double width(DrawingBuilder drawing) {
+        return drawing.badgeWidth(text, style());
+    }
+
+    /// @return its right end
+    double draw(
+            DrawingBuilder drawing, double x, double centreY, NodeView node, TopicPartition id) {
+        double height = isLarge ? LARGE_HEIGHT : HEIGHT;
+        Box box = drawing.badge(x, centreY, height, text, style(), ink, fill, edge, dash);
+        Subject replica = new Subject.OfReplica(id.topic(), id.partition(), node.id());
+        SignMeaning meaning =
+                term == Term.LEADER
+                        ? SignMeaning.of(Sign.LEADER, Ink.ACCENT, replica)
+                        : SignMeaning.of(Sign.FOLLOWER, Ink.MUTED, replica);
+        drawing.add(
+                new DrawnElement(
+                                "role-" + id + "@" + node.id(),
+                                DrawnElement.Role.BADGE,
+                                text,
+                                term.word(),
+                                say("Broker %s is a %s of %s", node.id(), term.word(), id),
+                                box,
+                                replica)
+                        .with(meaning));
+        return box.right();
+    }
+}

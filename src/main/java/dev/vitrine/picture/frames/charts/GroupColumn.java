@@ -1,0 +1,382 @@
+package dev.vitrine.picture.frames.charts;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.Reference;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.picture.frames.clients.ClientCard;
+import dev.vitrine.picture.frames.clients.ClientOutline;
+import dev.vitrine.picture.frames.clients.ClientState;
+import dev.vitrine.picture.frames.parts.CardBadge;
+import dev.vitrine.picture.frames.parts.ClientPlaces;
+import dev.vitrine.picture.scene.ClientColours;
+import dev.vitrine.picture.scene.Highlight;
+import dev.vitrine.picture.scene.Membership;
+import dev.vitrine.picture.scene.RecordContents;
+import dev.vitrine.picture.scene.StageClient;
+import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.NumberFormats;
+import dev.vitrine.picture.shapes.Palette;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.picture.signs.marks.SignLines;
+import dev.vitrine.projection.snapshot.GroupHistory.MemberPast;
+import dev.vitrine.projection.snapshot.GroupProtocol;
+import dev.vitrine.projection.snapshot.Snapshot.GroupView;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.text.Texts;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+
+/// One group of [GroupsSideBySide]: its name and generation, its members, who read which partition
+/// in its last change, and what that meant for the members.
+///
+/// @param group null until a coordinator knows it
+/// @param outlines of the members that the step will start
+record GroupColumn(
+        DrawingBuilder drawing,
+        Palette palette,
+        StageContent content,
+        RecordContents contents,
+        String name,
+        @Nullable GroupView group,
+        List<ClientOutline> outlines) {
+    private static final double PADDING = 10;
+    private static final double TITLE = 32;
+    private static final double MEMBERS = 44;
+    private static final double HEADLINE = 30;
+    private static final double LINE = 19;
+    private static final double GAP = 6;
+    private static final double RADIUS = 14;
+
+    /// From the top to the first lane, and from the last one to the bottom.
+    static final double ABOVE = TITLE + MEMBERS + HEADLINE + HandoverLanes.CAPTION;
+
+    static final double BELOW = 2 * LINE + PADDING;
+
+    /// Further members have no card.
+    private static final int MEMBERS_MAX = 6;
+
+    /// The first phase in which a group can wait.
+    private static final int WAIT = 2;
+
+    void draw(Box box, List<TopicPartition> ids) {
+        Ink ink = group == null ? Ink.MUTED : ClientColours.of(group).text();
+        boolean rebalances = group != null && group.state().isRebalancing();
+        Tint edge = Tint.of(rebalances ? Ink.WARNING : ink);
+        Shape.Dash dash = group == null ? Shape.Dash.DASHED : Shape.Dash.SOLID;
+        drawing.add(new Shape.Plate(box, RADIUS, Tint.of(Ink.CARD), edge, 1.5, dash));
+        Box line = new Box(box.x() + PADDING, box.y(), box.width() - 2 * PADDING, TITLE);
+        String title =
+                drawing.fit(say("group %s", content.nameOf(name)), line.width(), TextStyle.HEADING);
+        double end =
+                drawing.label(
+                        line.x(), line.centreY(), title, TextStyle.HEADING, ink, Tint.of(Ink.CARD));
+        LastChange change = group == null ? null : LastChange.of(group, content.nowMs());
+        boolean showsChange = change != null && change.member() != null && !hasNewcomer();
+        drawing.add(
+                element(box, change).with(new SignMeaning(null, List.of(subject()), null, ink)));
+        members(new Box(line.x(), line.bottom(), line.width(), MEMBERS));
+        if (group == null || change == null) {
+            return;
+        }
+        generation(new Box(end + GAP, line.y(), line.right() - end - GAP, TITLE), group, ink);
+        Handover handover =
+                showsChange ? Handover.of(change, content.nowMs()) : Handover.now(group);
+        double top = box.y() + ABOVE - HandoverLanes.CAPTION;
+        Box area = new Box(line.x(), top, line.width(), box.bottom() - BELOW - top);
+        HandoverLanes lanes =
+                new HandoverLanes(drawing, palette, content, contents, change, handover, ids);
+        if (!ids.isEmpty()) {
+            lanes.draw(area);
+        }
+        Box headline = new Box(line.x(), top - HEADLINE + GAP, line.width(), HEADLINE - GAP);
+        Box first = new Box(line.x(), area.bottom() + 2, line.width(), LINE);
+        Box second = new Box(line.x(), first.bottom(), line.width(), LINE);
+        if (!showsChange) {
+            write(headline, Sign.PROTOCOL, ink, TextStyle.TITLE, protocol(group));
+            return;
+        }
+        Ink colour = change.stopped() == change.partitions() ? Ink.WARNING_TEXT : Ink.GOOD_TEXT;
+        write(
+                headline,
+                Sign.STOPPED,
+                colour,
+                TextStyle.HEADING,
+                List.of(
+                        stopped(change),
+                        say("%s of %s stopped", change.stopped(), change.partitions())));
+        if (handover.isWait(WAIT)) {
+            meanwhile(first, change, handover, lanes.busy(WAIT));
+            newcomer(second, change, handover);
+        } else {
+            gaveUp(first, change, handover);
+            write(second, Sign.PROTOCOL, ink, TextStyle.NAME, plan(change, handover));
+        }
+    }
+
+    private Subject subject() {
+        return new Subject.OfGroup(name);
+    }
+
+    private DrawnElement element(Box box, @Nullable LastChange change) {
+        boolean isAll = change != null && change.stopped() == change.partitions();
+        return new DrawnElement(
+                "group-" + name,
+                DrawnElement.Role.GROUP,
+                name,
+                isAll ? "ALL" : "SOME",
+                change == null ? name : words(change),
+                box,
+                subject());
+    }
+
+    /// For tips and screen readers.
+    static String words(LastChange change) {
+        long tenths = Math.round(change.longestGapMs() / 100.0);
+        String gap =
+                say(
+                        "longest gap: %s s",
+                        NumberFormats.grouped(tenths / 10) + Texts.decimalPoint() + tenths % 10);
+        return change.group().name() + ": " + stopped(change) + ", " + gap;
+    }
+
+    private static String stopped(LastChange change) {
+        return say("%s of %s partitions stopped", change.stopped(), change.partitions());
+    }
+
+    private List<StageClient> clients() {
+        return StageClient.right(content).stream()
+                .filter(client -> client.groupName().equals(name))
+                .toList();
+    }
+
+    /// Whether a consumer is about to join. Then the change before is no news.
+    private boolean hasNewcomer() {
+        return !outlines.isEmpty() || clients().stream().anyMatch(GroupColumn::waitsToJoin);
+    }
+
+    private static boolean waitsToJoin(StageClient client) {
+        return client.isHere() && client.member() == null && !new Membership(client).hasLeft();
+    }
+
+    private void members(Box line) {
+        List<StageClient> clients = clients().stream().limit(MEMBERS_MAX).toList();
+        int places = Math.max(2, clients.size() + outlines.size());
+        double pitch = Math.floor((line.width() + GAP) / places);
+        double x = line.x();
+        for (StageClient client : clients) {
+            member(new Box(x, line.y(), pitch - GAP, line.height()), client);
+            x += pitch;
+        }
+        for (ClientOutline outline : outlines) {
+            Box box = new Box(x, line.y(), pitch - GAP, line.height());
+            outline.draw(drawing, box, Highlight.of(content.snapshot(), null), new ClientPlaces());
+            x += pitch;
+        }
+    }
+
+    private void member(Box box, StageClient client) {
+        Ink ink = ClientColours.ink(client);
+        Tint ground = Tint.of(Ink.CARD);
+        Shape.Dash dash = client.member() == null ? Shape.Dash.DASHED : Shape.Dash.SOLID;
+        drawing.add(new Shape.Plate(box, ClientCard.RADIUS, null, Tint.of(Ink.FAINT), 1, dash));
+        Subject subject = new Subject.OfClient(client.name());
+        String shown = content.nameOf(client.name());
+        drawing.sign(
+                "client-" + client.name(),
+                shown,
+                box,
+                new SignMeaning(null, List.of(subject), null, ink));
+        CardBadge pill = pill(client, subject);
+        boolean hasPill = pill != null && pill.width(drawing) <= box.width();
+        double y = hasPill ? box.y() + box.height() / 4 + 1 : box.centreY();
+        drawing.labelCentred(
+                box.centreX(),
+                y,
+                drawing.fit(shown, box.width() - GAP, TextStyle.TITLE),
+                TextStyle.TITLE,
+                Tint.of(Ink.TEXT),
+                ground);
+        if (pill != null && hasPill) {
+            double height = DrawingBuilder.PILL_HEIGHT;
+            pill.draw(
+                    drawing,
+                    box.centreX() - pill.width(drawing) / 2,
+                    box.bottom() - height / 2 - 3,
+                    height,
+                    ground);
+        }
+    }
+
+    private @Nullable CardBadge pill(StageClient client, Subject subject) {
+        if (waitsToJoin(client)) {
+            SignMeaning meaning = SignMeaning.of(Sign.STATE, Ink.WARNING_TEXT, subject);
+            return CardBadge.pill(
+                    "state-client-" + client.name(), say("not in yet"), true, meaning);
+        }
+        for (Reference pin : content.options().references()) {
+            if (pin.sign() == Sign.PIN && pin.subjects().equals(List.of(subject))) {
+                // The chart has no free place near the card.
+                return CardBadge.pill(
+                        "word-client-" + client.name(),
+                        pin.phrase(),
+                        true,
+                        SignMeaning.of(Sign.NOTE, Ink.ACCENT, subject));
+            }
+        }
+        ClientState state = ClientState.of(client, content, contents);
+        return state == null || state == ClientState.WORKING ? null : state.pill(client.name());
+    }
+
+    private void generation(Box room, GroupView known, Ink ink) {
+        String text = say("generation %s", NumberFormats.grouped(known.generation()));
+        double width = drawing.pillWidth(text);
+        String protocol = say("consumer protocol");
+        if (known.protocol() == GroupProtocol.CONSUMER
+                && drawing.width(protocol, TextStyle.BODY) + GAP + width <= room.width()) {
+            drawing.label(
+                    room.x(), room.centreY(), protocol, TextStyle.BODY, ink, Tint.of(Ink.CARD));
+        }
+        if (content.options().explains(Term.GENERATION) && width <= room.width()) {
+            Box pill = drawing.pill(room.right() - width / 2, room.centreY(), text, ink, false);
+            drawing.sign(
+                    "generation-" + name,
+                    text,
+                    pill,
+                    SignMeaning.of(Sign.GENERATION, ink, subject()));
+        }
+    }
+
+    private static List<String> protocol(GroupView known) {
+        return List.of(
+                known.protocol() == GroupProtocol.CLASSIC
+                        ? say("a member makes the plan")
+                        : say("the broker makes the plan"));
+    }
+
+    /// What a member that stays had to do for the new plan, or else who makes the plan.
+    private List<String> plan(LastChange change, Handover handover) {
+        String planner = protocol(change.group()).getFirst();
+        List<String> staying = staying(change, handover);
+        if (staying.isEmpty()) {
+            return List.of(planner);
+        }
+        String who = content.nameOf(change.clientOf(staying.getFirst()));
+        if (change.group().protocol() != GroupProtocol.CLASSIC) {
+            return List.of(
+                    say("the broker plans: %s did not have to join again", who),
+                    say("%s did not have to join again", who),
+                    planner);
+        }
+        long times = change.rebalances();
+        String count = say("%s {rebalance|rebalances}", times);
+        if (times == 0) {
+            return List.of(planner);
+        }
+        return List.of(
+                say("a member plans, %s joined again: %s", who, count),
+                planner + ": " + count,
+                count);
+    }
+
+    /// The members that read before the change and still do, in the order of their partitions.
+    private static List<String> staying(LastChange change, Handover handover) {
+        return handover.readers().values().stream()
+                .map(List::getFirst)
+                .distinct()
+                .filter(id ->
+                        change.group().members().stream()
+                                .anyMatch(each -> each.memberId().equals(id)))
+                .toList();
+    }
+
+    private void gaveUp(Box line, LastChange change, Handover handover) {
+        for (String member : staying(change, handover)) {
+            List<TopicPartition> given = handover.givenUp(member);
+            List<TopicPartition> has = handover.of(member, handover.phases() - 1);
+            long back = given.stream().filter(has::contains).count();
+            if (!given.isEmpty()) {
+                String who = content.nameOf(change.clientOf(member));
+                String words =
+                        back > 0
+                                ? say("%s gave up %s, and got %s back", who, given.size(), back)
+                                : say(
+                                        "%s gave up %s, and kept %s",
+                                        who,
+                                        given.size(),
+                                        handover.of(member, 0).size() - given.size());
+                write(
+                        line,
+                        Sign.GAVE_UP,
+                        Ink.TEXT,
+                        TextStyle.NAME,
+                        List.of(words, say("%s gave up %s", who, given.size())));
+                return;
+            }
+        }
+    }
+
+    /// Whether a member that had no work could read while the group waited.
+    private void meanwhile(Box line, LastChange change, Handover handover, String busy) {
+        staying(change, handover).stream()
+                .filter(member -> !member.equals(busy))
+                .findFirst()
+                .ifPresent(member -> {
+                    String who = content.nameOf(change.clientOf(member));
+                    boolean reads = !handover.of(member, WAIT).isEmpty();
+                    String words =
+                            reads ? say("%s read on", who) : say("%s had to stop and wait", who);
+                    write(
+                            line,
+                            Sign.GAVE_UP,
+                            reads ? Ink.GOOD_TEXT : Ink.WARNING_TEXT,
+                            TextStyle.TITLE,
+                            List.of(words));
+                });
+    }
+
+    private void newcomer(Box line, LastChange change, Handover handover) {
+        MemberPast member = change.member();
+        boolean isWanted =
+                !content.isFocused() || content.options().refersTo(Sign.NEW_MEMBER, subject());
+        if (member != null && change.joined() && isWanted) {
+            boolean reads = !handover.of(member.memberId(), WAIT).isEmpty();
+            String words =
+                    reads
+                            ? say("%s (new) began at once", content.nameOf(change.who()))
+                            : say("%s (new) had to wait", content.nameOf(change.who()));
+            write(
+                    line,
+                    Sign.NEW_MEMBER,
+                    reads ? Ink.GOOD_TEXT : Ink.WARNING_TEXT,
+                    TextStyle.TITLE,
+                    List.of(words));
+        }
+    }
+
+    /// Writes the first text that fits, or else a part of the last.
+    private void write(Box line, Sign sign, Ink ink, TextStyle style, List<String> texts) {
+        String text =
+                texts.stream()
+                        .filter(each -> drawing.width(each, style) <= line.width())
+                        .findFirst()
+                        .orElseGet(() -> drawing.fit(texts.getLast(), line.width(), style));
+        double end = drawing.label(line.x(), line.centreY(), text, style, ink, Tint.of(Ink.CARD));
+        drawing.sign(
+                sign.word() + "-" + name,
+                text,
+                SignLines.in(line, line.x(), end - line.x()),
+                SignMeaning.of(sign, ink, subject()));
+    }
+}

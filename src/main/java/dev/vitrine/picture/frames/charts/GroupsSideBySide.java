@@ -1,0 +1,211 @@
+package dev.vitrine.picture.frames.charts;
+
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.Action;
+import dev.vitrine.lesson.Reference;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.picture.frames.clients.ClientOutline;
+import dev.vitrine.picture.frames.parts.Rings;
+import dev.vitrine.picture.scene.NamedElements;
+import dev.vitrine.picture.scene.Pulsing;
+import dev.vitrine.picture.scene.RecordContents;
+import dev.vitrine.picture.scene.StageClient;
+import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageOptions;
+import dev.vitrine.picture.scene.TurnControl;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.DrawingInput;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.TextMeasure;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.workload.ConsumerPlan;
+
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/// Compares consumer groups: who read which partition when a member last joined or left. A lesson
+/// shows this in place of the brokers while its text refers to [Sign#READERS].
+///
+/// ```text
+///            group eager                    group cooperative
+///            2 of 2 partitions stopped      1 of 2 partitions stopped
+///            before  Ben joins  after       before  Eva joins  after
+/// orders-0   Ann     nobody     Ann         Dan
+/// orders-1   Ann     nobody     Ben         Dan     nobody     Eva
+/// ```
+///
+/// It counts partitions and shows no seconds, because the protocol decides which partitions stop.
+/// Unless a member is busy, the length of a stop depends on the next heartbeat and on the computer.
+public final class GroupsSideBySide {
+    /// Further groups and partitions are left out.
+    private static final int GROUPS_MAX = 4;
+
+    private static final int LANES_MAX = 24;
+
+    private static final double MARGIN = 14;
+
+    /// For the sentence on what just happened.
+    private static final double FOOT = 28;
+
+    private static final double GAP = 12;
+    private static final double LANE_MIN = 19;
+    private static final double LANE_MAX = 40;
+    private static final double COLUMN_MAX = 520;
+
+    private final DrawingBuilder drawing;
+    private final TextMeasure measure;
+    private final DrawingInput input;
+    private final StageContent content;
+    private final RecordContents contents;
+
+    public GroupsSideBySide(
+            DrawingInput input,
+            StageContent content,
+            RecordContents contents,
+            TextMeasure measure) {
+        this.drawing = new DrawingBuilder(measure);
+        this.measure = measure;
+        this.input = input;
+        this.content = content;
+        this.contents = contents;
+    }
+
+    /// Draws those of some groups that the snapshot has.
+    public static Drawing of(List<String> names, DrawingInput input, TextMeasure measure) {
+        StageOptions options = new StageOptions(true, EnumSet.allOf(Term.class), List.of());
+        StageContent content =
+                new StageContent(input.snapshot(), input.nowMs(), options, List.of());
+        List<String> known =
+                names.stream().filter(name -> input.snapshot().group(name) != null).toList();
+        return new GroupsSideBySide(input, content, RecordContents.NONE, measure).draw(known);
+    }
+
+    /// The same in words.
+    public static String describe(List<String> names, Snapshot snapshot) {
+        return String.join(
+                "; ",
+                names.stream()
+                        .map(snapshot::group)
+                        .filter(Objects::nonNull)
+                        .map(group -> GroupColumn.words(LastChange.of(group, snapshot.atMs())))
+                        .toList());
+    }
+
+    /// Whether a step asks for this picture. It has controls only to start consumers.
+    public static boolean isWanted(StageOptions options) {
+        return options.references().stream().anyMatch(each -> each.sign() == Sign.READERS)
+                && options.turn().stream().allMatch(Action.StartConsumer.class::isInstance);
+    }
+
+    /// Draws all groups, with those that the step starts.
+    public Drawing draw() {
+        Stream<String> started = StageClient.right(content).stream().map(StageClient::groupName);
+        return draw(
+                Stream.concat(started, plans().map(ConsumerPlan::group))
+                        .filter(name -> !name.isEmpty())
+                        .distinct()
+                        .limit(GROUPS_MAX)
+                        .toList());
+    }
+
+    private Stream<ConsumerPlan> plans() {
+        StageOptions options = content.options();
+        return Stream.concat(options.actions().stream(), options.turn().stream())
+                .flatMap(action ->
+                        action instanceof Action.StartConsumer(var plan)
+                                ? Stream.of(plan)
+                                : Stream.empty());
+    }
+
+    /// The partitions that the groups read, or are about to.
+    private List<TopicPartition> partitions(List<String> names) {
+        Set<TopicPartition> ids = new TreeSet<>();
+        content.groups().stream()
+                .filter(group -> names.contains(group.name()))
+                .forEach(group -> group.past().open().forEach(hold -> ids.add(hold.id())));
+        content.partitions().stream()
+                .map(PartitionView::id)
+                .filter(id -> plans().anyMatch(plan -> plan.topics().contains(id.topic())))
+                .forEach(ids::add);
+        return ids.stream().limit(LANES_MAX).toList();
+    }
+
+    private Drawing draw(List<String> names) {
+        if (names.isEmpty()) {
+            return drawing.drawing(input.width(), input.height());
+        }
+        List<TopicPartition> ids = partitions(names);
+        double room = input.height() - MARGIN - FOOT;
+        double around = GroupColumn.ABOVE + GroupColumn.BELOW;
+        double pitch =
+                Math.clamp(
+                        Math.floor((room - around) / Math.max(1, ids.size())), LANE_MIN, LANE_MAX);
+        double height = around + ids.size() * pitch;
+        double top = MARGIN + Math.floor(Math.max(0, (room - height) / 2));
+        double labels =
+                ids.stream()
+                        .mapToDouble(id -> drawing.width(id.toString(), TextStyle.NAME))
+                        .max()
+                        .orElse(0);
+        double step =
+                Math.min(
+                        COLUMN_MAX,
+                        Math.floor((input.width() - 2 * MARGIN - labels) / names.size()));
+        double left = Math.floor((input.width() - labels - step * names.size()) / 2);
+        for (int i = 0; i < ids.size(); i++) {
+            double y = top + GroupColumn.ABOVE + (i + 0.5) * pitch - 1;
+            drawing.label(
+                    left, y, ids.get(i).toString(), TextStyle.NAME, Ink.TEXT, Tint.of(Ink.STAGE));
+        }
+        for (int i = 0; i < names.size(); i++) {
+            Box box = new Box(Math.rint(left + labels + GAP + i * step), top, step - GAP, height);
+            column(names.get(i)).draw(box, ids);
+        }
+        double whole = Math.max(input.height(), top + height + 2);
+        List<DrawnElement> elements = drawing.drawing(input.width(), whole).elements();
+        Pulsing.draw(drawing, elements, input, content.pulsingEndMs());
+        Reference lit = content.options().lit();
+        if (lit != null) {
+            NamedElements.of(lit, elements).light(drawing);
+        }
+        DrawingBuilder rings = new DrawingBuilder(measure);
+        Rings.draw(rings, elements, input.pointedOut());
+        // As with the brokers, what a lesson points at has an element, but no visible ring.
+        List<DrawnElement> all = new ArrayList<>(rings.drawing(input.width(), whole).elements());
+        all.addAll(elements);
+        List<Shape> shapes = drawing.drawing(input.width(), whole).shapes();
+        return new Drawing(input.width(), whole, shapes, List.copyOf(all));
+    }
+
+    private GroupColumn column(String name) {
+        List<TurnControl> controls = TurnControl.of(content.options(), content.snapshot());
+        List<ClientOutline> outlines =
+                ClientOutline.of(content, controls, false).stream()
+                        .filter(outline ->
+                                plans().anyMatch(plan ->
+                                        plan.name().equals(outline.client())
+                                                && plan.group().equals(name)))
+                        .toList();
+        return new GroupColumn(
+                drawing,
+                input.palette(),
+                content,
+                contents,
+                name,
+                content.snapshot().group(name),
+                outlines);
+    }
+}

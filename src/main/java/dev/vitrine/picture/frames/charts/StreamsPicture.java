@@ -1,0 +1,332 @@
+package dev.vitrine.picture.frames.charts;
+
+import static dev.vitrine.picture.shapes.NumberFormats.grouped;
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.event.Event.Count;
+import dev.vitrine.lesson.Action;
+import dev.vitrine.lesson.Reference;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.picture.frames.clients.ClientCard;
+import dev.vitrine.picture.frames.parts.ClientIcon;
+import dev.vitrine.picture.scene.ClientColours;
+import dev.vitrine.picture.scene.NamedElements;
+import dev.vitrine.picture.scene.Pulsing;
+import dev.vitrine.picture.scene.RecordContents;
+import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageOptions;
+import dev.vitrine.picture.scene.TurnControl;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.DrawingInput;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.picture.shapes.TextMeasure;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.workload.CountingTopology;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// A program that counts with Kafka Streams, below its topics. A lesson shows this in place of the
+/// brokers while its text refers to one of the [#SIGNS].
+///
+/// ```text
+///   orders        repartition topic       changelog
+///       │           ▲         │           ▲      │
+///       ▼           │         ▼           │      ▼
+///   makes the value the key   state store: Pizza 3, Taco 2
+/// ```
+public final class StreamsPicture {
+    private static final Set<Sign> SIGNS =
+            EnumSet.of(Sign.REPARTITION_TOPIC, Sign.STATE_STORE, Sign.CHANGELOG);
+
+    /// Further counts are left out.
+    private static final int COUNTS_MAX = 3;
+
+    private static final double MARGIN = 14;
+
+    /// For the sentence on what just happened.
+    private static final double FOOT = 28;
+
+    private static final double GAP = 16;
+    private static final double PADDING = 12;
+    private static final double ARROW = 34;
+    private static final double PROGRAM = 116;
+    private static final double TOPIC_MIN = 110;
+    private static final double TOPIC_MAX = 186;
+    private static final double LINE = 21;
+    private static final Tint CARD = Tint.of(Ink.CARD);
+    private static final Tint STAGE = Tint.of(Ink.STAGE);
+
+    private final DrawingBuilder drawing;
+    private final DrawingInput input;
+    private final StageContent content;
+    private final StreamsTopic topics;
+    private final Program program;
+    private final @Nullable ClientView client;
+    private final Subject subject;
+
+    /// @param repartitions whether it counts by value
+    public record Program(String name, String application, String topic, boolean repartitions) {}
+
+    public StreamsPicture(
+            Program program,
+            DrawingInput input,
+            StageContent content,
+            RecordContents contents,
+            TextMeasure measure) {
+        this.drawing = new DrawingBuilder(measure);
+        this.input = input;
+        this.content = content;
+        this.topics = new StreamsTopic(drawing, input, content, contents);
+        this.program = program;
+        this.client = content.snapshot().client(program.name());
+        this.subject = new Subject.OfClient(program.name());
+    }
+
+    /// The program that a step asks to see: the one that it starts, or else the first that has run.
+    /// The picture has controls only for that program.
+    public static Optional<Program> wanted(StageOptions options, Snapshot snapshot) {
+        if (options.references().stream().noneMatch(each -> SIGNS.contains(each.sign()))) {
+            return Optional.empty();
+        }
+        List<TurnControl> controls = TurnControl.of(options, snapshot);
+        return Stream.concat(started(options), known(snapshot))
+                .findFirst()
+                .filter(each -> controls.stream().allMatch(it -> it.client().equals(each.name())));
+    }
+
+    private static Stream<Program> started(StageOptions options) {
+        return Stream.concat(options.actions().stream(), options.turn().stream())
+                .flatMap(action ->
+                        action instanceof Action.StartConsumer(var plan) && plan.isStreams()
+                                ? Stream.of(
+                                        new Program(
+                                                plan.name(),
+                                                plan.group(),
+                                                plan.topics().getFirst(),
+                                                CountingTopology.topicsOf(plan).size() > 1))
+                                : Stream.empty());
+    }
+
+    private static Stream<Program> known(Snapshot now) {
+        return now.topicUses().stream()
+                .filter(use -> use.inApp() && !use.reads().isEmpty())
+                .filter(use -> now.topic(CountingTopology.changelog(use.group())) != null)
+                .map(use ->
+                        new Program(
+                                use.client(),
+                                use.group(),
+                                use.reads().getFirst(),
+                                now.topic(CountingTopology.repartitionTopic(use.group())) != null));
+    }
+
+    public Drawing draw() {
+        content.arrangeAsStreams(
+                List.of(
+                        program.topic(),
+                        CountingTopology.repartitionTopic(program.application()),
+                        CountingTopology.changelog(program.application())));
+        double room = input.height() - MARGIN - FOOT;
+        double high = Math.floor(Math.clamp(room - ARROW - PROGRAM, TOPIC_MIN, TOPIC_MAX));
+        double top = MARGIN + Math.floor(Math.max(0, room - high - ARROW - PROGRAM) / 2);
+        double wide = Math.floor((input.width() - 2 * MARGIN - 2 * GAP) / 3);
+        Box read = new Box(MARGIN, top, wide, high);
+        Box middle = new Box(read.right() + GAP, top, wide, high);
+        Box last = new Box(middle.right() + GAP, top, wide, high);
+        Box card = new Box(MARGIN, read.bottom() + ARROW, last.right() - MARGIN, PROGRAM);
+        card(card);
+        topics.draw(read, program.topic(), program.topic(), say("the records to count"));
+        arrow(read, 0.75, false, say("reads"), isRunning());
+        if (program.repartitions()) {
+            repartition(middle);
+            regrouping(part(card, read.x() + 0.65 * wide, middle.x() + 0.4 * wide));
+        }
+        if (content.options().explains(Term.STATE_STORE)) {
+            store(part(card, middle.x() + 0.5 * wide, last.right() - PADDING));
+        }
+        if (content.options().explains(Term.CHANGELOG)) {
+            changelog(last);
+        }
+        double whole = Math.max(input.height(), card.bottom() + 2);
+        List<DrawnElement> elements = drawing.drawing(input.width(), whole).elements();
+        Pulsing.draw(drawing, elements, input, content.pulsingEndMs());
+        Reference lit = content.options().lit();
+        if (lit != null) {
+            NamedElements.of(lit, elements).light(drawing);
+        }
+        return drawing.drawing(input.width(), whole);
+    }
+
+    private static Box part(Box card, double left, double right) {
+        return new Box(Math.rint(left), card.y() + 10, Math.rint(right - left), PROGRAM - 20);
+    }
+
+    private boolean isRunning() {
+        return client != null && client.isHere();
+    }
+
+    private List<Count> counts() {
+        return client == null
+                ? List.of()
+                : client.run().counts().stream()
+                        .sorted(Comparator.comparingInt(Count::partition).thenComparing(Count::key))
+                        .toList();
+    }
+
+    private void repartition(Box box) {
+        String name = CountingTopology.repartitionTopic(program.application());
+        topics.draw(box, name, say("repartition topic"), say("equal keys meet in one partition"));
+        sign(Sign.REPARTITION_TOPIC, name, box, Ink.TEXT);
+        arrow(box, 0.12, true, say("writes"), isRunning());
+        arrow(box, 0.65, false, say("reads"), isRunning());
+    }
+
+    private void changelog(Box box) {
+        String name = CountingTopology.changelog(program.application());
+        topics.draw(box, name, say("changelog"), say("a backup of each new count"));
+        sign(Sign.CHANGELOG, name, box, Ink.TEXT);
+        arrow(box, 0.06, true, say("saves"), isRunning());
+        if (isRunning() && counts().stream().anyMatch(each -> each.restored() > 0)) {
+            arrow(box, 0.4, false, say("read back at the start"), true);
+        }
+    }
+
+    private void sign(Sign sign, String text, Box box, Ink ink) {
+        drawing.sign(sign.word(), text, box, SignMeaning.of(sign, ink, subject));
+    }
+
+    /// Between a topic and the program.
+    ///
+    /// @param share of the topic's width
+    private void arrow(Box topic, double share, boolean isUp, String word, boolean isActive) {
+        double x = Math.rint(topic.x() + share * topic.width());
+        double upper = topic.bottom() + 3;
+        double lower = topic.bottom() + ARROW - 3;
+        double tip = isUp ? upper : lower;
+        double neck = tip + (isUp ? 7 : -7);
+        Tint tint = Tint.of(isActive ? Ink.TEXT : Ink.FAINT);
+        drawing.add(new Shape.Line(x, upper, x, lower, 2, tint));
+        drawing.add(
+                new Shape.Path(
+                        List.of(x - 6, x, x + 6),
+                        List.of(neck, tip, neck),
+                        2,
+                        tint,
+                        Shape.Dash.SOLID));
+        if (isActive) {
+            String shown = drawing.fit(word, topic.right() - x - 10, TextStyle.NAME);
+            drawing.label(x + 10, (upper + lower) / 2, shown, TextStyle.NAME, Ink.TEXT, STAGE);
+        }
+    }
+
+    private void card(Box box) {
+        Shape.Dash dash = isRunning() ? Shape.Dash.SOLID : Shape.Dash.DASHED;
+        Tint edge = Tint.of(isRunning() ? Ink.CARD_BORDER : Ink.FAINT);
+        drawing.add(new Shape.Plate(box, ClientCard.RADIUS, CARD, edge, 1.5, dash));
+        Ink ink = ClientColours.ink(client);
+        String name = content.nameOf(program.name());
+        drawing.sign(
+                "client-" + program.name(),
+                name,
+                box,
+                new SignMeaning(null, List.of(subject), null, ink));
+        double x = box.x() + PADDING;
+        double room = box.width() / 5 - 2 * PADDING;
+        ClientIcon.draw(drawing, x, box.y() + 20, false, ink, CARD);
+        double indent = ClientIcon.WIDTH;
+        write(x + indent, box.y() + 20, room - indent, name, TextStyle.HEADING, Ink.TEXT);
+        write(x, box.y() + 41, room, say("Kafka Streams application"), TextStyle.BODY, Ink.MUTED);
+        if (!isRunning()) {
+            boolean hasCrashed = client != null && client.run().hasCrashed();
+            String state = hasCrashed ? say("crashed") : say("not running");
+            Ink its = hasCrashed ? Ink.DANGER_TEXT : Ink.MUTED;
+            double centre = x + drawing.pillWidth(state) / 2;
+            sign(
+                    Sign.STATE,
+                    state,
+                    drawing.pill(centre, box.y() + 62, state, its, hasCrashed),
+                    its);
+        }
+        TurnControl.of(content.options(), content.snapshot()).stream()
+                .findFirst()
+                .ifPresent(control -> button(control, new Box(x, box.bottom() - 38, room, 28)));
+    }
+
+    private void button(TurnControl control, Box box) {
+        Tint fill = Tint.of(Ink.ACCENT);
+        drawing.add(new Shape.Plate(box, 8, fill, null, 0, Shape.Dash.SOLID));
+        String words = drawing.fit(control.words(), box.width() - 4, TextStyle.STRONG);
+        Tint letters = Tint.of(Ink.ON_ACCENT);
+        drawing.labelCentred(box.centreX(), box.centreY(), words, TextStyle.STRONG, letters, fill);
+        control.place(drawing, box);
+    }
+
+    private void frame(Box box, Ink ink) {
+        drawing.add(new Shape.Plate(box, 8, null, Tint.of(ink), 1.5, Shape.Dash.SOLID));
+    }
+
+    private void regrouping(Box box) {
+        frame(box, Ink.CARD_BORDER);
+        double room = box.width() - 2 * PADDING;
+        Ink ink = isRunning() ? Ink.TEXT : Ink.MUTED;
+        String words = say("makes the value the key");
+        write(box.x() + PADDING, box.centreY(), room, words, TextStyle.TITLE, ink);
+    }
+
+    private void store(Box box) {
+        List<Count> counts = counts();
+        boolean isGone = !isRunning() && !counts.isEmpty();
+        Ink ink = isGone ? Ink.DANGER_TEXT : Ink.GOOD_TEXT;
+        frame(box, isRunning() || isGone ? ink : Ink.CARD_BORDER);
+        String title = say("state store: the counts, in the program's memory");
+        sign(Sign.STATE_STORE, title, box, ink);
+        double x = box.x() + PADDING;
+        double room = box.width() - 2 * PADDING;
+        write(x, box.y() + 15, room, title, TextStyle.NAME, Ink.TEXT);
+        double y = box.y() + 18 + LINE;
+        if (!isRunning() || counts.isEmpty()) {
+            String words = isGone ? say("empty: the counts are gone") : say("empty");
+            write(x, y + LINE / 2, room, words, TextStyle.DISPLAY, isGone ? ink : Ink.MUTED);
+            return;
+        }
+        for (Count count : counts.subList(0, Math.min(counts.size(), COUNTS_MAX))) {
+            String text = count.key() + ": " + grouped(count.count());
+            double end = write(x, y, room / 2, text, TextStyle.DISPLAY, Ink.TEXT);
+            double left = Math.max(end + GAP, x + room / 4);
+            write(left, y, x + room - left, origin(count), TextStyle.NAME, ink);
+            y += LINE;
+        }
+    }
+
+    private static String origin(Count count) {
+        if (count.restored() == 0) {
+            return say("counted in partition %s", count.partition());
+        }
+        String restored = grouped(count.restored());
+        long added = count.count() - count.restored();
+        return added == 0
+                ? say("%s from the changelog", restored)
+                : say("%s from the changelog + %s new", restored, grouped(added));
+    }
+
+    /// @return where the text ends
+    private double write(double x, double y, double room, String text, TextStyle style, Ink ink) {
+        return drawing.label(x, y, drawing.fit(text, room, style), style, ink, CARD);
+    }
+}

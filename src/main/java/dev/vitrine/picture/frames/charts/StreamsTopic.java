@@ -1,0 +1,109 @@
+package dev.vitrine.picture.frames.charts;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.picture.frames.clients.ClientCard;
+import dev.vitrine.picture.logs.LogDrawing;
+import dev.vitrine.picture.logs.LogElements;
+import dev.vitrine.picture.logs.LogRow;
+import dev.vitrine.picture.logs.LogTrack;
+import dev.vitrine.picture.logs.OffsetWindow;
+import dev.vitrine.picture.logs.ReplicaRole;
+import dev.vitrine.picture.logs.Signs;
+import dev.vitrine.picture.scene.RecordContents;
+import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.DrawingInput;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.projection.snapshot.Snapshot.TopicView;
+import dev.vitrine.projection.snapshot.Subject;
+
+import java.util.List;
+
+/// The card of a topic in the [StreamsPicture]: what it is for, and the leaders' logs.
+record StreamsTopic(
+        DrawingBuilder drawing, DrawingInput input, StageContent content, RecordContents contents) {
+    /// Further partitions are left out.
+    private static final int ROWS_MAX = 3;
+
+    private static final int COLUMNS = 5;
+    private static final double PADDING = 12;
+    private static final double HEAD = 65;
+    private static final double NUMBER = 18;
+    private static final double OLDER = 46;
+    private static final double CELL_MAX = 54;
+    private static final Tint CARD = Tint.of(Ink.CARD);
+
+    /// @param purpose what the topic is for, in plain words
+    void draw(Box box, String name, String title, String purpose) {
+        TopicView topic = content.snapshot().topic(name);
+        Shape.Dash dash = topic == null ? Shape.Dash.DASHED : Shape.Dash.SOLID;
+        Ink edge = topic == null ? Ink.FAINT : Ink.CARD_BORDER;
+        drawing.add(new Shape.Plate(box, ClientCard.RADIUS, CARD, Tint.of(edge), 1, dash));
+        List<Subject> about = List.of(new Subject.OfTopic(name));
+        drawing.sign("topic-" + name, name, box, new SignMeaning(null, about, null, Ink.TEXT));
+        line(box, 18, title, TextStyle.HEADING, Ink.TEXT);
+        if (topic == null) {
+            line(box, 36, say("not here yet"), TextStyle.BODY, Ink.MUTED);
+            return;
+        }
+        line(box, 36, purpose, TextStyle.NAME, Ink.TEXT);
+        line(box, 52, say("in Kafka: %s", name), TextStyle.BODY, Ink.MUTED);
+        List<PartitionView> rows = topic.partitions().stream().limit(ROWS_MAX).toList();
+        double pitch = Math.floor((box.height() - HEAD - 4) / Math.max(1, rows.size()));
+        for (int i = 0; i < rows.size(); i++) {
+            double y = box.y() + HEAD + i * pitch;
+            double height = Math.clamp(pitch - 6, 1, CELL_MAX);
+            row(rows.get(i), new Box(box.x() + PADDING, y, box.width() - 2 * PADDING, height));
+        }
+    }
+
+    private void line(Box box, double y, String text, TextStyle style, Ink ink) {
+        String shown = drawing.fit(text, box.width() - 2 * PADDING, style);
+        drawing.label(box.x() + PADDING, box.y() + y, shown, style, ink, CARD);
+    }
+
+    private void row(PartitionView partition, Box room) {
+        String number = Integer.toString(partition.id().partition());
+        drawing.label(room.x(), room.centreY(), number, TextStyle.NAME, Ink.MUTED, CARD);
+        ReplicaView log = partition.log(partition.leader());
+        if (log == null) {
+            return;
+        }
+        Box cells = new Box(room.x() + NUMBER, room.y(), room.width() - NUMBER, room.height());
+        boolean isLong = log.logEndOffset() > COLUMNS;
+        double before = isLong ? OLDER : 0;
+        int columns = isLong ? COLUMNS - 1 : COLUMNS;
+        OffsetWindow window =
+                new OffsetWindow(
+                        cells.x() + before,
+                        Math.floor((cells.width() - before) / columns),
+                        Math.max(0, log.logEndOffset() - columns),
+                        columns);
+        boolean isUp = content.isUp(log.node());
+        contents.want(partition, log, isUp, window.from(), window.to());
+        LogRow row =
+                new LogRow(
+                        log,
+                        isUp ? ReplicaRole.LEADER : ReplicaRole.GONE,
+                        log.highWatermark(),
+                        LogRow.NEVER,
+                        content.hue(partition.id()),
+                        List.of(),
+                        List.of(),
+                        contents);
+        LogDrawing drawn =
+                new LogDrawing(
+                        row,
+                        new LogTrack(drawing, input.palette(), cells, window, CARD, new Signs()));
+        drawn.draw(input.highlight());
+        new LogElements(drawn).add(false);
+    }
+}

@@ -1,0 +1,101 @@
+package dev.vitrine.picture.frames.clients;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.picture.frames.parts.CardNote;
+import dev.vitrine.picture.frames.parts.CardPart;
+import dev.vitrine.picture.scene.ReceivedRecords;
+import dev.vitrine.picture.scene.StageClient;
+import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.NumberFormats;
+import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Snapshot.Consumed;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.workload.ReceivedRecord;
+import dev.vitrine.workload.ShownConsumer;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// Says on a consumer's card what it did when the log no longer had records that it had read: it
+/// went back, or it gave up. It is shown while a text refers to it, on a stage with one partition.
+///
+/// @param width of the note
+record ChangedLog(DrawingBuilder drawing, StageContent content, StageClient client, double width) {
+    private static final int RECORDS_MAX = 5;
+    private static final String EXCEPTION = "LogTruncationException";
+
+    /// They replace the list of its records.
+    List<CardPart> parts(ReceivedRecords source) {
+        ClientView view = client.view();
+        Consumed consumed = view == null ? null : view.consumed();
+        Subject subject = new Subject.OfClient(client.name());
+        if (view == null
+                || consumed == null
+                || content.partitions().size() != 1
+                || !content.options().refersTo(Sign.CHANGED_LOG, subject)) {
+            return List.of();
+        }
+        boolean gaveUp = view.exception().equals(EXCEPTION);
+        List<CardPart> lines =
+                gaveUp
+                        ? gaveUp(view)
+                        : wentBack(source.newest(client.name(), consumed.consumed(), RECORDS_MAX));
+        Ink ink = gaveUp ? Ink.DANGER_TEXT : Ink.WARNING_TEXT;
+        SignMeaning meaning = SignMeaning.of(Sign.CHANGED_LOG, ink, subject);
+        return lines.isEmpty()
+                ? List.of()
+                : List.of(new CardNote("changed-log-" + client.name(), lines, false, meaning));
+    }
+
+    private List<CardPart> gaveUp(ClientView view) {
+        List<CardPart> lines = new ArrayList<>();
+        if (content.options().explains(Term.AUTO_OFFSET_RESET)) {
+            String reset = new ShownConsumer(view.settings()).reset();
+            lines.addAll(words(ShownConsumer.RESET + "=" + reset, Ink.TEXT));
+        }
+        lines.addAll(words(say("the log has changed: it gave up"), Ink.DANGER_TEXT));
+        return lines;
+    }
+
+    /// A new record at an offset that it has passed shows that the log has changed.
+    private List<CardPart> wentBack(List<ReceivedRecord> read) {
+        for (int turn = read.size() - 1; turn > 0; turn--) {
+            ReceivedRecord next = read.get(turn);
+            if (next.offset() <= read.get(turn - 1).offset() && !next.again()) {
+                List<CardPart> lines = new ArrayList<>();
+                for (ReceivedRecord each : read.subList(0, turn)) {
+                    lines.add(line(each, each.offset() >= next.offset()));
+                }
+                String offset = NumberFormats.grouped(next.offset());
+                lines.addAll(words(say("went back to offset %s", offset), Ink.WARNING_TEXT));
+                read.subList(turn, read.size()).forEach(each -> lines.add(line(each, false)));
+                return lines;
+            }
+        }
+        return List.of();
+    }
+
+    private List<CardPart> words(String text, Ink ink) {
+        return CardPart.Line.wrapped(drawing, text, TextStyle.STRONG, ink, CardNote.inner(width));
+    }
+
+    private static CardPart line(ReceivedRecord record, boolean isLost) {
+        List<CardPart.Span> spans = new ArrayList<>();
+        String offset = say("offset %s", NumberFormats.grouped(record.offset()));
+        spans.add(new CardPart.Span(offset, TextStyle.BODY, Ink.TEXT));
+        if (!record.key().isEmpty()) {
+            spans.add(new CardPart.Span(record.key(), TextStyle.STRONG, Ink.TEXT));
+        }
+        if (isLost) {
+            spans.add(new CardPart.Span(say("lost"), TextStyle.STRONG, Ink.DANGER_TEXT));
+        }
+        return new CardPart.Line(spans);
+    }
+}

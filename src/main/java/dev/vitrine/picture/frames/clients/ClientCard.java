@@ -1,0 +1,236 @@
+package dev.vitrine.picture.frames.clients;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.picture.frames.parts.CardBadge;
+import dev.vitrine.picture.frames.parts.CardPart;
+import dev.vitrine.picture.frames.parts.ClientDetail;
+import dev.vitrine.picture.frames.parts.ClientIcon;
+import dev.vitrine.picture.frames.parts.ClientPlaces;
+import dev.vitrine.picture.frames.parts.Tooltips;
+import dev.vitrine.picture.scene.ClientColours;
+import dev.vitrine.picture.scene.Highlight;
+import dev.vitrine.picture.scene.StageClient;
+import dev.vitrine.picture.scene.StageOptions;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Snapshot.GroupView;
+import dev.vitrine.projection.snapshot.Snapshot.MemberView;
+import dev.vitrine.projection.snapshot.Subject;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+
+/// The card of a client: what it says, and how it is drawn. [ClientSummary] makes it.
+///
+/// @param state null for none
+/// @param badges at the name, the most important first
+/// @param asides texts for the place beside the name, the longest first; the first that fits is
+///   shown
+/// @param parts below the name
+/// @param extras the records that it received, and controls: they come and go, and the card grows
+///   downwards for them
+public record ClientCard(
+        StageClient client,
+        StageOptions options,
+        ClientDetail detail,
+        double width,
+        @Nullable ClientState state,
+        List<CardBadge> badges,
+        List<String> asides,
+        List<CardPart> parts,
+        List<CardPart> extras)
+        implements ColumnItem {
+    public static final double RADIUS = 11;
+    private static final double ROW_RADIUS = 6;
+    private static final double PADDING = 10;
+    private static final double ROW_PADDING = 4;
+
+    /// Above the name and below the last part.
+    private static final double AIR = 9;
+
+    private static final double LOW_AIR = 4;
+    private static final double NAME = 20;
+
+    private static final double ASIDE_GAP = 8;
+
+    /// The width for the parts of a card.
+    static double inner(double width) {
+        return width - 2 * PADDING;
+    }
+
+    /// The height of a client in a frame when it has nothing but its name.
+    static double heightMin(ClientDetail detail) {
+        if (detail.countsMembers()) {
+            return 0;
+        }
+        return NAME + 2 * air(detail);
+    }
+
+    private static double air(ClientDetail detail) {
+        return switch (detail) {
+            case ROW -> 0;
+            case BARE -> 1;
+            case LOW -> LOW_AIR;
+            case FULL, SHORT, NAME, COUNT, BRIEF -> AIR;
+        };
+    }
+
+    @Override
+    public double height() {
+        return heightMin(detail) + CardPart.heightOf(parts) + CardPart.heightOf(extras);
+    }
+
+    @Override
+    public ColumnItem withCards(BiFunction<Integer, ClientCard, ClientCard> change) {
+        return change.apply(0, this);
+    }
+
+    private String name() {
+        return options.nameOf(client.name());
+    }
+
+    boolean isRow() {
+        return detail == ClientDetail.ROW;
+    }
+
+    /// Whether it is no member of its group any more. With the internals it stays in the frame.
+    boolean isOut() {
+        return !options.showsInternals() && state != null && client.member() == null;
+    }
+
+    @Override
+    public void draw(DrawingBuilder drawing, Box box, Highlight highlight, ClientPlaces places) {
+        places.add(client, box);
+        Tint ground = plate(drawing, box, client.isLit(highlight));
+        Subject subject = new Subject.OfClient(client.name());
+        Ink ink = ClientColours.ink(client);
+        drawing.add(
+                element(client, options, plainTip(), box)
+                        .with(new SignMeaning(null, List.of(subject), null, ink)));
+        double padding = isRow() ? ROW_PADDING : PADDING;
+        double top = box.y() + air(detail);
+        Box line = new Box(box.x() + padding, top, box.width() - 2 * padding, NAME);
+        nameLine(drawing, line, ground);
+        CardPart.drawAll(drawing, all(), line.x(), line.bottom(), line.width(), ground);
+    }
+
+    /// @return the colour behind the texts
+    private Tint plate(DrawingBuilder drawing, Box box, boolean selected) {
+        if (isRow() && !selected) {
+            return Tint.of(Ink.STAGE);
+        }
+        Tint ground = Tint.mix(Ink.CARD, client.isHere() ? 1 : 0.45, Ink.STAGE);
+        Ink edge = client.isHere() ? Ink.CARD_BORDER : Ink.FAINT;
+        drawing.add(
+                new Shape.Plate(
+                        box,
+                        isRow() ? ROW_RADIUS : RADIUS,
+                        ground,
+                        Tint.of(selected ? Ink.ACCENT : edge),
+                        selected ? 2 : 1,
+                        client.isHere() || selected ? Shape.Dash.SOLID : Shape.Dash.DASHED));
+        return ground;
+    }
+
+    private void nameLine(DrawingBuilder drawing, Box whole, Tint ground) {
+        Box line = afterIcon(drawing, whole, ground);
+        TextStyle style = nameStyle(drawing, line.width());
+        TextStyle asideStyle = isRow() ? TextStyle.SMALL : TextStyle.BODY;
+        double y = line.centreY();
+        double nameWidth = drawing.width(name(), style);
+        // Without an edge for a badge, the name gives way.
+        boolean hasEdge = air(detail) == AIR;
+        double width = CardBadge.drawAll(drawing, badges, line, hasEdge ? nameWidth : 0, ground);
+        Ink ink = client.isHere() ? Ink.TEXT : Ink.MUTED;
+        drawing.label(line.x(), y, drawing.fitName(name(), width, style), style, ink, ground);
+        for (String aside : asides) {
+            if (drawing.width(aside, asideStyle) <= width - nameWidth - ASIDE_GAP) {
+                drawing.labelRight(line.x() + width, y, aside, asideStyle, Ink.MUTED, ground);
+                return;
+            }
+        }
+    }
+
+    /// Draws the icon, unless it would cut the name.
+    ///
+    /// @return the rest of the line
+    private Box afterIcon(DrawingBuilder drawing, Box line, Tint ground) {
+        double rest = line.width() - ClientIcon.WIDTH;
+        if (isRow()
+                || client.kind() == StageClient.Kind.OTHER
+                || drawing.width(name(), TextStyle.TITLE) > rest) {
+            return line;
+        }
+        boolean produces = client.kind() == StageClient.Kind.PRODUCER;
+        ClientIcon.draw(
+                drawing, line.x(), line.centreY(), produces, ClientColours.ink(client), ground);
+        return new Box(line.right() - rest, line.y(), rest, line.height());
+    }
+
+    private TextStyle nameStyle(DrawingBuilder drawing, double width) {
+        if (isRow()) {
+            return TextStyle.SMALL_STRONG;
+        }
+        double taken = badges.stream().mapToDouble(badge -> badge.pitch(drawing)).sum();
+        boolean hasRoom =
+                detail == ClientDetail.FULL
+                        && !options.showsInternals()
+                        && drawing.width(name(), TextStyle.HEADING) + taken <= width;
+        return hasRoom ? TextStyle.HEADING : TextStyle.TITLE;
+    }
+
+    private List<CardPart> all() {
+        return Stream.concat(parts.stream(), extras.stream()).toList();
+    }
+
+    /// With the internals a click on a member selects the member, which is more exact than its
+    /// client id.
+    public static DrawnElement element(
+            StageClient client, StageOptions options, String plainTip, Box box) {
+        GroupView group = client.group();
+        MemberView member = client.member();
+        ClientView view = client.view();
+        if (options.showsInternals() && group != null && member != null) {
+            return new DrawnElement(
+                    "member-" + member.memberId(),
+                    DrawnElement.Role.MEMBER,
+                    client.name(),
+                    member.assignment().isEmpty() ? "IDLE" : "OWNS",
+                    Tooltips.of(group, member, client.lags())
+                            + (view == null || view.inApp() ? "" : "\n" + Tooltips.of(view)),
+                    box,
+                    new Subject.OfMember(group.name(), member.memberId()));
+        }
+        return new DrawnElement(
+                "client-" + client.name(),
+                DrawnElement.Role.CLIENT,
+                client.name(),
+                client.isHere() ? "HERE" : "GONE",
+                options.showsInternals() && view != null ? Tooltips.of(view) : plainTip,
+                box,
+                new Subject.OfClient(client.name()));
+    }
+
+    /// All that the card says.
+    private String plainTip() {
+        List<String> lines = new ArrayList<>();
+        lines.add(say("client id %s", client.name()));
+        badges.forEach(badge -> lines.add(badge.text()));
+        asides.stream().findFirst().ifPresent(lines::add);
+        all().forEach(part -> lines.add(part.text()));
+        lines.removeIf(String::isEmpty);
+        return String.join("\n", lines);
+    }
+}

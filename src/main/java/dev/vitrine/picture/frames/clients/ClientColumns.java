@@ -1,0 +1,566 @@
+package dev.vitrine.picture.frames.clients;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Term;
+import dev.vitrine.picture.frames.parts.CardPart;
+import dev.vitrine.picture.frames.parts.ClientDetail;
+import dev.vitrine.picture.frames.parts.ClientPlaces;
+import dev.vitrine.picture.frames.parts.StageButton;
+import dev.vitrine.picture.scene.ClientColours;
+import dev.vitrine.picture.scene.Highlight;
+import dev.vitrine.picture.scene.ReceivedRecords;
+import dev.vitrine.picture.scene.RecordContents;
+import dev.vitrine.picture.scene.StageClient;
+import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageOptions;
+import dev.vitrine.picture.scene.TurnControl;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.NumberFormats;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.picture.signs.Note;
+import dev.vitrine.picture.signs.Place;
+import dev.vitrine.picture.signs.Placer;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Snapshot.GroupView;
+import dev.vitrine.projection.snapshot.Subject;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.DoubleFunction;
+import java.util.function.Function;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// Lays out and draws the clients: producers at the left of the brokers, and consumers at the right
+/// in the frames of their groups. A column that is too low first shows less [ClientDetail], and
+/// then leaves clients out.
+public final class ClientColumns {
+    private static final double GAP_MIN = ColumnPlaces.GAP_MIN;
+
+    /// On a narrow stage cards stand side by side while each has this width, and a single one has
+    /// at most the other.
+    private static final double BAND_CARD_MIN = 140;
+
+    private static final double BAND_CARD_MAX = 300;
+
+    /// The line below the columns is empty in a lesson.
+    private static final double OVERHANG = 20;
+
+    /// What the columns keep free above the note on requests, which comes with the internals.
+    private static final double NOTE_AIR = 8;
+
+    private final DrawingBuilder drawing;
+    private final StageContent content;
+    private final StageOptions options;
+    private final Highlight highlight;
+    private final List<Subject> pointedOut;
+    private final ClientSummary summary;
+    private final ClientPlaces places = new ClientPlaces();
+
+    /// The reasons to keep an item in a column that is too low, the weakest first.
+    private enum Rank {
+        NOT_STARTED,
+        ENDED,
+        ENDED_AND_USES_THE_SUBJECT,
+        RUNS,
+        RUNS_AND_USES_THE_SUBJECT,
+        /// It is selected or pointed at, or the student is to start it.
+        IS_THE_SUBJECT
+    }
+
+    public ClientColumns(
+            DrawingBuilder drawing,
+            StageContent content,
+            Highlight highlight,
+            List<Subject> pointedOut,
+            ReceivedRecords received,
+            RecordContents contents) {
+        this.drawing = drawing;
+        this.content = content;
+        this.options = content.options();
+        this.highlight = highlight;
+        this.pointedOut = pointedOut;
+        this.summary =
+                new ClientSummary(
+                        drawing,
+                        content,
+                        received,
+                        contents,
+                        TurnControl.of(options, content.snapshot()));
+    }
+
+    /// @return where the cards are
+    public ClientPlaces draw(Box producers, Box consumers) {
+        drawProducers(producers);
+        if (content.isNarrow()) {
+            drawBand(consumers, false);
+        } else {
+            Box right = column(consumers);
+            draw(right, consumers(right), false);
+        }
+        return places;
+    }
+
+    /// The height of the producers or the consumers on a narrow stage.
+    public double bandHeight(double width, boolean produces) {
+        return band(new Box(0, 0, width, 0), produces).values().stream()
+                .mapToDouble(Box::bottom)
+                .max()
+                .orElse(0);
+    }
+
+    private void drawBand(Box band, boolean produces) {
+        band(band, produces).forEach((item, box) -> item.draw(drawing, box, highlight, places));
+    }
+
+    /// The items side by side, in as many lines as they need.
+    private Map<ColumnItem, Box> band(Box band, boolean produces) {
+        List<StageClient> clients =
+                produces ? StageClient.left(content) : StageClient.right(content);
+        DoubleFunction<List<ColumnItem>> items =
+                width ->
+                        produces
+                                ? producers(
+                                        clients,
+                                        options.showsInternals()
+                                                ? ClientDetail.SHORT
+                                                : ClientDetail.FULL,
+                                        0,
+                                        width)
+                                : consumers(clients, ClientDetail.SHORT, width);
+        int perLine =
+                Math.clamp(
+                        stacks(items.apply(band.width())).size(),
+                        1,
+                        Math.max(1, (int) (band.width() / BAND_CARD_MIN)));
+        double width =
+                Math.min(
+                        BAND_CARD_MAX * Math.max(1, produces ? 1 : clients.size()),
+                        Math.floor((band.width() + GAP_MIN) / perLine - GAP_MIN));
+        double left = Math.round(band.centreX() - (perLine * (width + GAP_MIN) - GAP_MIN) / 2);
+        Map<ColumnItem, Box> boxes = new LinkedHashMap<>();
+        double top = band.y();
+        for (List<List<ColumnItem>> line :
+                stacks(items.apply(width)).stream()
+                        .gather(Gatherers.windowFixed(perLine))
+                        .toList()) {
+            for (int i = 0; i < line.size(); i++) {
+                double y = top;
+                for (ColumnItem item : line.get(i)) {
+                    boxes.put(item, new Box(left + i * (width + GAP_MIN), y, width, item.height()));
+                    y += item.height() + GAP_MIN;
+                }
+            }
+            top += line.stream().mapToDouble(ClientColumns::needed).max().orElse(0) + GAP_MIN;
+        }
+        return boxes;
+    }
+
+    /// A database stays below its client.
+    private static List<List<ColumnItem>> stacks(List<ColumnItem> items) {
+        List<List<ColumnItem>> stacks = new ArrayList<>();
+        for (ColumnItem item : items) {
+            if (!(item instanceof DatabaseBox)) {
+                stacks.add(new ArrayList<>());
+            }
+            stacks.getLast().add(item);
+        }
+        return stacks;
+    }
+
+    /// Asks the placer for what the rules say about the clients that have cards. It stands outside
+    /// of the cards.
+    public void addNotes(Placer placer, Function<ClientView, List<Note>> rules) {
+        eachCard((client, view, card) -> {
+            placer.taken().reserve(card.inset(ClientPlaces.EDGE + 1));
+            rules.apply(view).forEach(note -> placer.add(note, around(client, card)));
+            new TableNote(
+                            new NoteOnCard(drawing, content, view, card.width()),
+                            client,
+                            summary.contents())
+                    .wrongKeys(summary.received())
+                    .forEach(note -> placer.add(note, around(client, card)));
+        });
+    }
+
+    /// For notes that are known only after the wires are drawn.
+    public void addMoreNotes(Placer placer, Function<ClientView, List<Note>> rules) {
+        eachCard((client, view, card) ->
+                rules.apply(view).forEach(note -> placer.add(note, around(client, card))));
+    }
+
+    private List<Place> around(StageClient client, Box card) {
+        return ClientPlaces.around(
+                card, client.kind() != StageClient.Kind.CONSUMER && !content.isNarrow());
+    }
+
+    private interface CardVisitor {
+        void visit(StageClient client, ClientView view, Box card);
+    }
+
+    private void eachCard(CardVisitor visitor) {
+        for (StageClient client :
+                Stream.concat(
+                                StageClient.left(content).stream(),
+                                StageClient.right(content).stream())
+                        .toList()) {
+            ClientView view = client.view();
+            Box card =
+                    client.kind() == StageClient.Kind.CONSUMER
+                            ? places.reader(client.name())
+                            : places.left(client.name());
+            if (view != null && card != null) {
+                visitor.visit(client, view, card);
+            }
+        }
+    }
+
+    public ClientPlaces drawProducers(Box whole) {
+        Box left = column(whole);
+        if (content.isNarrow()) {
+            drawBand(whole, true);
+        } else {
+            draw(left, producers(left), true);
+        }
+        return places;
+    }
+
+    private Box column(Box whole) {
+        double height = whole.height() - (options.showsInternals() ? NOTE_AIR : 0);
+        return new Box(whole.x(), whole.y(), whole.width(), height);
+    }
+
+    /// The notes go first, and then details. Results go only for the cards that a step is about.
+    private List<ColumnItem> producers(Box column) {
+        List<StageClient> clients = StageClient.left(content);
+        double width = column.width();
+        for (int notes = options.showsInternals() || content.isGrid() ? 0 : 1;
+                notes >= 0;
+                notes--) {
+            List<ColumnItem> full = producers(clients, ClientDetail.FULL, notes, width);
+            if (needed(full) <= column.height() || (full.size() == 1 && notes == 0)) {
+                return full;
+            }
+        }
+        List<ColumnItem> items = producers(clients, ClientDetail.SHORT, 0, width);
+        List<ColumnItem> subjects =
+                items.stream().filter(item -> rank(item) == Rank.IS_THE_SUBJECT).toList();
+        return needed(subjects) <= column.height() || options.showsInternals()
+                ? items
+                : producers(clients, ClientDetail.LOW, 0, width);
+    }
+
+    private List<ColumnItem> producers(
+            List<StageClient> clients, ClientDetail detail, int notes, double width) {
+        List<ColumnItem> items = new ArrayList<>();
+        for (StageClient client : clients) {
+            items.add(summary.card(client, detail, notes, width));
+            DatabaseBox.of(drawing, content, client, width).ifPresent(items::add);
+        }
+        addOutlines(items, true);
+        items.addAll(LagChart.all(content));
+        return items;
+    }
+
+    /// Empty groups are left out before running ones lose details.
+    private List<ColumnItem> consumers(Box column) {
+        List<StageClient> clients = StageClient.right(content);
+        List<ClientDetail> details = ClientDetail.allowedBy(options);
+        boolean omitsEnded =
+                options.showsInternals() && clients.stream().anyMatch(StageClient::isHere);
+        long needingRoom = clients.stream().filter(each -> !omitsEnded || each.isHere()).count();
+        for (ClientDetail detail : details.subList(0, details.size() - 1)) {
+            if (needingRoom * ClientCard.heightMin(detail) > column.height()) {
+                continue;
+            }
+            List<ColumnItem> items = consumers(clients, detail, column.width());
+            if (needed(items) <= column.height()) {
+                return items;
+            }
+            if (omitsEnded
+                    && needed(items.stream().filter(item -> !isEmptyGroup(item)).toList())
+                            <= column.height()) {
+                return items;
+            }
+        }
+        return consumers(clients, details.getLast(), column.width());
+    }
+
+    private static boolean isEmptyGroup(ColumnItem item) {
+        return item instanceof GroupFrame frame && !runs(frame);
+    }
+
+    /// A member that was killed counts until its session ends.
+    private static boolean runs(GroupFrame frame) {
+        return frame.clients().stream().anyMatch(each -> each.isHere() || each.member() != null);
+    }
+
+    private List<ColumnItem> consumers(
+            List<StageClient> clients, ClientDetail detail, double width) {
+        List<ColumnItem> items = new ArrayList<>();
+        Map<String, List<StageClient>> groups = new LinkedHashMap<>();
+        if (options.showsInternals()) {
+            GroupView.runningFirst(content.groups())
+                    .forEach(group -> groups.put(group.name(), new ArrayList<>()));
+        }
+        for (StageClient client : clients) {
+            if (isInFrame(client, detail)) {
+                groups.computeIfAbsent(client.groupName(), _ -> new ArrayList<>()).add(client);
+            } else {
+                items.add(summary.card(client, detail.alone(), 0, width));
+                DatabaseBox.of(drawing, content, client, width).ifPresent(items::add);
+            }
+        }
+        groups.forEach((name, own) -> {
+            items.add(frame(name, own, detail, width));
+            own.forEach(client ->
+                    DatabaseBox.of(drawing, content, client, width).ifPresent(items::add));
+        });
+        addOutlines(items, false);
+        items.addAll(ReplicaList.all(drawing, content, width));
+        return items;
+    }
+
+    /// With the internals a frame stands for a group that a coordinator has, and a count for its
+    /// members.
+    private boolean isInFrame(StageClient client, ClientDetail detail) {
+        if (options.showsInternals()) {
+            return detail.countsMembers() ? client.member() != null : client.group() != null;
+        }
+        return options.explains(Term.CONSUMER_GROUP) && !client.groupName().isEmpty();
+    }
+
+    private GroupFrame frame(
+            String name, List<StageClient> clients, ClientDetail detail, double width) {
+        GroupView group = content.snapshot().group(name);
+        Ink ink =
+                group == null
+                        ? ClientColours.ink(clients.getFirst())
+                        : ClientColours.of(group).text();
+        GroupHead head = new GroupHead(name, group, ink, content);
+        List<ClientCard> cards = new ArrayList<>();
+        int perLine =
+                content.isNarrow()
+                        ? Math.clamp((int) (width / BAND_CARD_MIN), 1, Math.max(1, clients.size()))
+                        : 1;
+        if (!detail.countsMembers()) {
+            double cardWidth = GroupFrame.cardWidth(width, perLine);
+            clients.forEach(client -> cards.add(summary.card(client, detail, 0, cardWidth)));
+        }
+        List<CardPart> lines = head.lines(drawing, detail, GroupFrame.inner(width));
+        return new GroupFrame(
+                head,
+                lines,
+                head.foot(drawing, GroupFrame.inner(width)),
+                clients,
+                cards.stream().filter(card -> !card.isOut()).toList(),
+                cards.stream().filter(ClientCard::isOut).toList(),
+                perLine);
+    }
+
+    /// Adds the places of the clients that the step will start, or says that a column is empty.
+    private void addOutlines(List<ColumnItem> items, boolean produces) {
+        items.addAll(ClientOutline.of(content, summary.controls(), produces));
+        if (items.isEmpty() && options.showsInternals()) {
+            items.add(ColumnItem.Empty.of(content, produces));
+        }
+    }
+
+    private static double needed(List<ColumnItem> items) {
+        return items.stream().mapToDouble(ColumnItem::height).sum()
+                + GAP_MIN * Math.max(0, items.size() - 1);
+    }
+
+    private void draw(Box column, List<ColumnItem> items, boolean produces) {
+        List<ColumnItem> shown = fitting(items, column.height());
+        ColumnPlaces kept =
+                new ColumnPlaces(
+                        column,
+                        options.showsInternals() || content.isGrid() || shown.size() < items.size()
+                                ? 0
+                                : OVERHANG,
+                        KeptRooms.of(content, shown, produces, column.height()));
+        List<ColumnItem> fitted = new ArrayList<>();
+        for (ColumnItem item : shown) {
+            int index = fitted.size();
+            fitted.add(
+                    item.withCards((part, card) ->
+                            fitted(
+                                    card,
+                                    card.height()
+                                            - kept.excess(
+                                                    shown,
+                                                    new ColumnPlaces.PartIndex(index, part)))));
+        }
+        List<List<ColumnPlaces.Place>> all = kept.of(fitted);
+        for (int i = 0; i < all.size(); i++) {
+            List<ColumnPlaces.Place> own = all.get(i);
+            fitted.get(i)
+                    .withCards((part, card) -> withRecords(card, own.get(part).spare()))
+                    .draw(
+                            drawing,
+                            column,
+                            own.stream().map(ColumnPlaces.Place::top).toList(),
+                            highlight,
+                            places);
+        }
+        if (shown.size() < items.size()) {
+            List<StageButton.Hidden> hidden =
+                    items.stream()
+                            .filter(item -> !shown.contains(item))
+                            .flatMap(ClientColumns::named)
+                            .toList();
+            more(
+                    drawing,
+                    content,
+                    produces ? "hidden-producers" : "hidden-consumers",
+                    items.size() - shown.size(),
+                    hidden,
+                    column.x(),
+                    column.bottom() + 8);
+        }
+    }
+
+    /// A consumer that outgrows its room loses details if it fits then. One that the step is about
+    /// keeps its partitions, if it has some and has no button.
+    private ClientCard fitted(ClientCard card, double room) {
+        if (card.client().kind() != StageClient.Kind.CONSUMER || card.height() <= room) {
+            return card;
+        }
+        Function<ClientDetail, ClientCard> at =
+                detail -> summary.card(card.client(), detail, 0, card.width());
+        boolean keepsPartitions =
+                (!content.isFocused()
+                                || content.names(new Subject.OfClient(card.client().name()))
+                                || content.names(new Subject.OfGroup(card.client().groupName())))
+                        && card.state() != ClientState.IDLE
+                        && at.apply(ClientDetail.SHORT).height()
+                                > at.apply(ClientDetail.NAME).height()
+                        && card.extras().stream().noneMatch(CardPart.Button.class::isInstance);
+        return (keepsPartitions
+                        ? Stream.of(ClientDetail.SHORT)
+                        : Stream.of(ClientDetail.SHORT, ClientDetail.NAME, ClientDetail.LOW))
+                .filter(detail -> detail.compareTo(card.detail()) > 0)
+                .map(at)
+                .filter(lower -> lower.height() <= room)
+                .findFirst()
+                .orElse(card);
+    }
+
+    /// The room that a consumer has left at full detail is for the records that it received.
+    private ClientCard withRecords(ClientCard card, double spare) {
+        int records = (int) ((spare - ConsumerSummary.LIST_AIR) / CardPart.Line.HEIGHT);
+        return card.client().kind() == StageClient.Kind.CONSUMER
+                        && card.detail() == ClientDetail.FULL
+                        && records > 0
+                ? summary.card(card.client(), ClientDetail.FULL, records, card.width())
+                : card;
+    }
+
+    /// Counts the clients and groups that have no room. In free play it is a button for their list.
+    public static void more(
+            DrawingBuilder drawing,
+            StageContent content,
+            String id,
+            int count,
+            List<StageButton.Hidden> hidden,
+            double x,
+            double y) {
+        String more = "+ " + say("%s more", NumberFormats.grouped(count));
+        Ink ink = content.isExplored() ? Ink.ACCENT : Ink.MUTED;
+        double end = drawing.label(x, y, more, TextStyle.SMALL, ink, Tint.of(Ink.STAGE));
+        if (content.isExplored()) {
+            Box box = new Box(x, y - 8, end - x, 16);
+            String tip = say("Choose one of those that have no room");
+            drawing.add(
+                    new DrawnElement(id, DrawnElement.Role.BUTTON, more, "", tip, box)
+                            .with(new StageButton.More(hidden)));
+        }
+    }
+
+    private static Stream<StageButton.Hidden> named(ColumnItem item) {
+        return switch (item) {
+            case ClientCard card -> {
+                String name = card.client().name();
+                yield Stream.of(new StageButton.Hidden(name, new Subject.OfClient(name)));
+            }
+            case GroupFrame frame -> {
+                String name = frame.head().name();
+                yield Stream.of(new StageButton.Hidden(name, new Subject.OfGroup(name)));
+            }
+            case ClientOutline _, ReplicaList _, DatabaseBox _, LagChart _, ColumnItem.Empty _ ->
+                    Stream.empty();
+        };
+    }
+
+    /// Leaves out items until the rest fits or only one is left: those of the lowest rank first,
+    /// and among them the last.
+    private List<ColumnItem> fitting(List<ColumnItem> items, double room) {
+        double needed = needed(items);
+        if (needed <= room) {
+            return items;
+        }
+        List<Rank> ranks = items.stream().map(this::rank).toList();
+        List<Integer> kept = new ArrayList<>(IntStream.range(0, items.size()).boxed().toList());
+        kept.sort(Comparator.comparing(ranks::get, Comparator.reverseOrder()));
+        while (kept.size() > 1 && needed > room) {
+            needed -= items.get(kept.removeLast()).height() + GAP_MIN;
+        }
+        return kept.stream().sorted().map(items::get).toList();
+    }
+
+    private Rank rank(ColumnItem item) {
+        return switch (item) {
+            case ColumnItem.Empty _, ReplicaList _, LagChart _ -> Rank.IS_THE_SUBJECT;
+            case ClientOutline outline ->
+                    outline.start() != null
+                                    || outline.about().stream().anyMatch(pointedOut::contains)
+                            ? Rank.IS_THE_SUBJECT
+                            : Rank.NOT_STARTED;
+            case DatabaseBox database -> rank(List.of(database.client()));
+            case ClientCard card -> rank(List.of(card.client()));
+            case GroupFrame frame -> {
+                Subject group = new Subject.OfGroup(frame.head().name());
+                boolean isSubject = highlight.has(group) || pointedOut.contains(group);
+                yield isSubject ? Rank.IS_THE_SUBJECT : rank(frame.clients());
+            }
+        };
+    }
+
+    private Rank rank(List<StageClient> clients) {
+        if (clients.stream().anyMatch(this::isSubject)) {
+            return Rank.IS_THE_SUBJECT;
+        }
+        boolean uses =
+                clients.stream().flatMap(each -> each.topics().stream()).anyMatch(this::isSubject);
+        boolean hasMember =
+                options.showsInternals()
+                        && clients.stream().anyMatch(each -> each.member() != null);
+        if (hasMember || clients.stream().anyMatch(StageClient::isHere)) {
+            return uses ? Rank.RUNS_AND_USES_THE_SUBJECT : Rank.RUNS;
+        }
+        return uses ? Rank.ENDED_AND_USES_THE_SUBJECT : Rank.ENDED;
+    }
+
+    private boolean isSubject(StageClient client) {
+        return client.isLit(highlight) || pointedOut.contains(new Subject.OfClient(client.name()));
+    }
+
+    /// Whether a lesson points at a topic or at one of its partitions.
+    private boolean isSubject(String topic) {
+        return pointedOut.contains(new Subject.OfTopic(topic))
+                || pointedOut.stream()
+                        .anyMatch(thing ->
+                                thing instanceof Subject.OfPartition partition
+                                        && partition.topic().equals(topic));
+    }
+}

@@ -1,0 +1,105 @@
+package dev.vitrine.picture.frames.clients;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Action;
+import dev.vitrine.picture.frames.parts.ClientIcon;
+import dev.vitrine.picture.frames.parts.ClientPlaces;
+import dev.vitrine.picture.scene.Highlight;
+import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.TurnControl;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.projection.snapshot.Subject;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// The place of a client that the current step will start. Texts can refer to it.
+///
+/// @param about the client, and its group if that does not exist yet
+/// @param start the control that starts it, and all of the outline is its button; null for none
+/// @param name what the stage calls it
+public record ClientOutline(
+        String client,
+        String name,
+        boolean produces,
+        List<Subject> about,
+        @Nullable TurnControl start)
+        implements ColumnItem {
+    private static final double HEIGHT = 44;
+    private static final double PADDING = 10;
+
+    /// The outlines of one column, in the order of the actions.
+    public static List<ClientOutline> of(
+            StageContent content, List<TurnControl> controls, boolean produces) {
+        List<Action> actions = new ArrayList<>(content.options().actions());
+        actions.addAll(content.options().turn());
+        Map<String, String> groups = new LinkedHashMap<>();
+        for (Action action : actions) {
+            if (produces && action instanceof Action.StartProducer(var plan)) {
+                groups.put(plan.name(), "");
+            } else if (!produces && action instanceof Action.StartConsumer(var plan)) {
+                groups.put(plan.name(), plan.group());
+            }
+        }
+        List<ClientOutline> outlines = new ArrayList<>();
+        groups.forEach((client, group) -> {
+            if (content.snapshot().client(client) == null) {
+                List<Subject> about = new ArrayList<>(List.of(new Subject.OfClient(client)));
+                if (!group.isEmpty() && content.snapshot().group(group) == null) {
+                    about.add(new Subject.OfGroup(group));
+                }
+                TurnControl start =
+                        controls.stream()
+                                .filter(control -> control.client().equals(client))
+                                .filter(control -> control.produces() == produces)
+                                .findFirst()
+                                .orElse(null);
+                outlines.add(
+                        new ClientOutline(client, content.nameOf(client), produces, about, start));
+            }
+        });
+        return outlines;
+    }
+
+    @Override
+    public double height() {
+        return HEIGHT;
+    }
+
+    @Override
+    public void draw(DrawingBuilder drawing, Box box, Highlight highlight, ClientPlaces places) {
+        Tint ground = start != null ? Tint.mix(Ink.ACCENT, 0.08, Ink.STAGE) : Tint.of(Ink.STAGE);
+        Tint edge = Tint.of(start != null ? Ink.ACCENT : Ink.FAINT);
+        drawing.add(new Shape.Plate(box, ClientCard.RADIUS, ground, edge, 1.5, Shape.Dash.DASHED));
+
+        drawing.sign("outline-" + client, name, box, new SignMeaning(null, about, null, Ink.TEXT));
+        double y = box.centreY();
+        if (start != null) {
+            String words = drawing.fit(start.words(), box.width() - PADDING, TextStyle.NAME);
+            drawing.labelCentred(
+                    box.centreX(), y, words, TextStyle.NAME, Tint.of(Ink.TEXT), ground);
+            start.place(drawing, box);
+            return;
+        }
+        ClientIcon.draw(drawing, box.x() + PADDING, y, produces, Ink.MUTED, ground);
+        double x = box.x() + PADDING + ClientIcon.WIDTH;
+        double right = box.right() - PADDING;
+        String shown = drawing.fit(name, right - x, TextStyle.TITLE);
+        double end = drawing.label(x, y, shown, TextStyle.TITLE, Ink.MUTED, ground);
+        String state = say("not here yet");
+        if (end + PADDING + drawing.width(state, TextStyle.BODY) <= right) {
+            drawing.labelRight(right, y, state, TextStyle.BODY, Ink.MUTED, ground);
+        }
+    }
+}

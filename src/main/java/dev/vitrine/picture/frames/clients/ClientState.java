@@ -1,0 +1,167 @@
+package dev.vitrine.picture.frames.clients;
+
+import static dev.vitrine.text.Texts.english;
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.picture.frames.parts.CardBadge;
+import dev.vitrine.picture.scene.Membership;
+import dev.vitrine.picture.scene.RecordContents;
+import dev.vitrine.picture.scene.StageClient;
+import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageOptions;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.picture.signs.Note;
+import dev.vitrine.projection.snapshot.GroupProtocol;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Snapshot.GroupView;
+import dev.vitrine.projection.snapshot.Snapshot.Lag;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.workload.ConsumerPlan.Commit;
+import dev.vitrine.workload.ShownConsumer;
+import dev.vitrine.workload.ledger.GroupPosition;
+
+import org.jspecify.annotations.Nullable;
+
+/// What a client is doing, as a word in a pill beside its name.
+public enum ClientState {
+    /// A member with partitions, whether or not records wait there.
+    WORKING(english("active"), Ink.GOOD_TEXT, false),
+    /// It needs time for each record, and records are left.
+    BUSY(english("busy"), Ink.GOOD_TEXT, false),
+    /// A member without partitions.
+    IDLE(english("idle"), Ink.WARNING_TEXT, false),
+    /// It was told to pause, or it has given up its partitions for a rebalance.
+    PAUSED(english("paused"), Ink.WARNING_TEXT, true),
+    /// A static member that has stopped. Its group keeps its place.
+    AWAY(english("away"), Ink.WARNING_TEXT, true),
+    LEFT(english("left"), Ink.MUTED, false),
+    /// It has stopped, and no group is shown that it could have left.
+    CLOSED(english("closed"), Ink.MUTED, false),
+    /// A client from outside has lost its connections by a fault, and may still run.
+    NOT_CONNECTED(english("not connected"), Ink.MUTED, false),
+    /// A client from outside has closed its connections. Nobody knows how it ended.
+    GONE(english("gone"), Ink.MUTED, false),
+
+    CRASHED(english("crashed"), Ink.DANGER_TEXT, true),
+    /// It still runs, but it is no member any more.
+    THROWN_OUT(english("thrown out"), Ink.DANGER_TEXT, true),
+    /// A newer producer has its `transactional.id`.
+    FENCED(english("fenced"), Ink.DANGER_TEXT, true),
+    /// It ended with an exception.
+    FAILED(english("failed"), Ink.DANGER_TEXT, true);
+
+    private static final String COMMIT = "commit";
+
+    private final String word;
+    private final Ink ink;
+    private final boolean isFilled;
+
+    ClientState(String word, Ink ink, boolean isFilled) {
+        this.word = word;
+        this.ink = ink;
+        this.isFilled = isFilled;
+    }
+
+    /// @return null for a client that runs and has nothing to tell
+    public static @Nullable ClientState of(
+            StageClient client, StageContent content, RecordContents contents) {
+        ClientView view = client.view();
+        if (view == null) {
+            return null;
+        }
+        if (!view.isHere() && !view.inApp() && content.snapshot().usage().mayRun(view.name())) {
+            return NOT_CONNECTED;
+        }
+        Membership membership = new Membership(client);
+        if (!view.isHere() || view.run().wasToldToStop()) {
+            return ended(view, membership, content.options());
+        }
+        if (membership.isThrownOut()) {
+            return THROWN_OUT;
+        }
+        if (content.snapshot().isPaused(view)) {
+            return PAUSED;
+        }
+        GroupView group = client.group();
+        // The cards of free play are small, and its rebalances are over before they are read.
+        if (group == null
+                || client.member() == null
+                || group.isShared()
+                || !group.hasConsumers()
+                || content.options().showsInternals()) {
+            return null;
+        }
+        if (membership.owned().isEmpty()) {
+            if (!group.state().isRebalancing()) {
+                return membership.assigned().isEmpty() ? IDLE : null;
+            }
+            boolean stops = group.protocol() == GroupProtocol.CLASSIC && !membership.isNew();
+            return stops ? PAUSED : null;
+        }
+        if (new ShownConsumer(view.settings()).takesTime()
+                && client.lags().stream().anyMatch(lag -> hasWork(view, lag, content, contents))) {
+            return BUSY;
+        }
+        // The word only tells it from other members.
+        return group.members().size() > 1 ? WORKING : null;
+    }
+
+    private static ClientState ended(ClientView view, Membership membership, StageOptions options) {
+        if (!view.exception().isEmpty()) {
+            boolean isFenced = view.exception().equals("ProducerFencedException");
+            return isFenced && options.explains(Term.FENCED_PRODUCER) ? FENCED : FAILED;
+        }
+        if (view.run().hasCrashed()) {
+            return CRASHED;
+        }
+        if (!view.inApp()) {
+            return GONE;
+        }
+        if (view.produces() || !view.run().wasToldToStop()) {
+            return CLOSED;
+        }
+        if (view.group().isEmpty() || !options.explains(Term.CONSUMER_GROUP)) {
+            return CLOSED;
+        }
+        boolean keepsPlace =
+                membership.client().member() != null && !membership.instanceId().isEmpty();
+        return keepsPlace ? AWAY : LEFT;
+    }
+
+    private static boolean hasWork(
+            ClientView consumer, Lag lag, StageContent content, RecordContents contents) {
+        TopicPartition id = lag.id();
+        PartitionView partition = content.snapshot().partition(id.topic(), id.partition());
+        ReplicaView log = partition == null ? null : partition.log(partition.leader());
+        if (log == null) {
+            return false;
+        }
+        GroupPosition position = contents.position(consumer.group(), id);
+        // A commit shows that records are done, unless the consumer commits first.
+        boolean commitsFirst =
+                Commit.BEFORE_PROCESSING.text().equals(consumer.settings().get(COMMIT));
+        long done = commitsFirst && position != null ? 0 : lag.committed();
+        long next = Math.max(done, position == null ? 0 : position.next());
+        return log.afterMarkers(Math.max(next, log.logStartOffset())) < lag.highWatermark();
+    }
+
+    public CardBadge pill(String client) {
+        SignMeaning meaning = SignMeaning.of(Sign.STATE, ink, new Subject.OfClient(client));
+        return CardBadge.pill("state-client-" + client, say(word), isFilled, meaning);
+    }
+
+    public Note note(String client) {
+        SignMeaning meaning = SignMeaning.of(Sign.STATE, ink, new Subject.OfClient(client));
+        return Note.of(
+                "state-client-" + client,
+                isFilled ? Note.Look.FILLED_PILL : Note.Look.PILL,
+                meaning,
+                say(word));
+    }
+}

@@ -1,0 +1,367 @@
+package dev.vitrine.picture.frames.clients;
+
+import static dev.vitrine.picture.shapes.NumberFormats.grouped;
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.picture.frames.parts.CardBadge;
+import dev.vitrine.picture.frames.parts.CardNote;
+import dev.vitrine.picture.frames.parts.CardPart;
+import dev.vitrine.picture.frames.parts.ClientDetail;
+import dev.vitrine.picture.frames.parts.Countdowns;
+import dev.vitrine.picture.scene.BatchSigns;
+import dev.vitrine.picture.scene.ClientColours;
+import dev.vitrine.picture.scene.Pipeline;
+import dev.vitrine.picture.scene.ReceivedRecords;
+import dev.vitrine.picture.scene.RecordContents;
+import dev.vitrine.picture.scene.StageClient;
+import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageOptions;
+import dev.vitrine.picture.scene.TurnControl;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.picture.signs.Note;
+import dev.vitrine.picture.signs.marks.RightsWords;
+import dev.vitrine.picture.words.OutsideClientText;
+import dev.vitrine.projection.fold.ClientsFold;
+import dev.vitrine.projection.snapshot.OutsideClient;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Snapshot.Link;
+import dev.vitrine.projection.snapshot.Snapshot.Produced;
+import dev.vitrine.projection.snapshot.Subject;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Makes the card of a client from the snapshot. [ProducerSummary], [ConsumerSummary] and
+/// [OutsideSummary] have what only one kind of client says.
+///
+/// @param controls those of the student's turn
+public record ClientSummary(
+        DrawingBuilder drawing,
+        StageContent content,
+        ReceivedRecords received,
+        RecordContents contents,
+        List<TurnControl> controls) {
+    /// Below a name tag.
+    private static final double TAG_AIR = 3;
+
+    /// On a card of this width no sentence breaks.
+    private static final double ONE_LINE = 600;
+
+    /// @param records how many of the records that it received the card may list. Above 0 a
+    ///   producer has room for its note
+    /// @param cardWidth of the whole card
+    ClientCard card(StageClient client, ClientDetail detail, int records, double cardWidth) {
+        StageOptions options = content.options();
+        ClientView view = client.view();
+        double width = ClientCard.inner(cardWidth);
+        ClientState state = ClientState.of(client, content, contents);
+        List<String> asides = List.of();
+        List<CardPart> parts = new ArrayList<>();
+        List<CardPart> extras = new ArrayList<>();
+        if (view != null && options.showsInternals() && hasSettingsLine(client, detail)) {
+            parts.add(CardPart.Line.firstThatFits(drawing, settings(view), Ink.MUTED, width));
+        }
+        OutsideClient seen = view == null ? null : view.outside();
+        if (view != null && seen != null) {
+            OutsideClientText text = new OutsideClientText(view, seen);
+            parts.addAll(new OutsideSummary(drawing, content, client, text, width).parts(detail));
+        }
+        parts.addAll(new RightsWords(drawing, content).onCard(client, detail, width));
+        Subject subject = new Subject.OfClient(client.name());
+        if (!options.showsInternals()
+                && (detail.compareTo(ClientDetail.SHORT) <= 0
+                        || options.refersTo(Sign.NAME_TAG, subject))) {
+            List<CardPart> tag = new NameTag(drawing, content, client, width).parts();
+            parts.addAll(tag);
+            parts.add(new CardPart.Space(tag.isEmpty() ? 0 : TAG_AIR));
+        }
+        if (client.kind() == StageClient.Kind.CONSUMER) {
+            ConsumerSummary consumer = new ConsumerSummary(content, client, state);
+            asides = consumer.asides(detail);
+            parts.addAll(consumer.parts(drawing, detail, width));
+            if (client.isShared() && client.member() != null && options.showsInternals()) {
+                List<String> held = new HeldRecords(content, contents, client).texts();
+                if (detail == ClientDetail.ROW) {
+                    asides = held;
+                } else {
+                    parts.add(CardPart.Line.firstThatFits(drawing, held, Ink.TEXT, width));
+                }
+            }
+            parts.addAll(new CommitRule(drawing, content, client, width).parts());
+            new Countdowns(content)
+                    .of(client)
+                    .filter(its -> its.isNamed() || detail.compareTo(ClientDetail.SHORT) <= 0)
+                    .ifPresent(its -> extras.add(its.part(drawing, width)));
+            parts.addAll(aboutTransactionsAndWriting(client, detail, width));
+            if (view != null) {
+                parts.addAll(new RouteNotes(drawing, content, view, width).ofConsumer());
+            }
+            parts.addAll(consumer.notes(drawing, detail, width));
+            List<CardPart> table = consumer.table(drawing, contents, received, width);
+            parts.addAll(table);
+            List<CardPart> order =
+                    new ReadingOrder(drawing, content, contents, client, width).parts(received);
+            boolean showsOrder =
+                    !order.isEmpty()
+                            && (options.refersTo(Sign.ORDER, subject)
+                                    || (!consumer.isOneOfMany()
+                                            && content.chapterWants(Sign.ORDER)
+                                            && CardPart.heightOf(order)
+                                                    <= records * CardPart.Line.HEIGHT));
+            List<CardPart> changed =
+                    new ChangedLog(drawing, content, client, width).parts(received);
+            extras.addAll(changed);
+            if (changed.isEmpty()) {
+                extras.addAll(
+                        showsOrder
+                                ? order
+                                : consumer.received(
+                                        received,
+                                        table.isEmpty()
+                                                        && (!content.isFocused()
+                                                                || content.names(subject)
+                                                                || content.names(
+                                                                        new Subject.OfGroup(
+                                                                                client
+                                                                                        .groupName())))
+                                                ? records
+                                                : 0));
+            }
+        } else if (client.kind() == StageClient.Kind.PRODUCER && view != null) {
+            ProducerSummary producer = new ProducerSummary(drawing, content, view, width);
+            BatchSigns batches = new BatchSigns(content);
+            boolean showsBatch = view.isHere() && batches.showsLingering(view, records > 0);
+            parts.addAll(producer.parts(detail, showsBatch));
+            if (!options.showsInternals()) {
+                Ink ink = ClientColours.ink(client);
+                parts.addAll(new AwaitedCopies(drawing, content, view, ink, width).parts());
+                if (detail != ClientDetail.LOW) {
+                    parts.addAll(new TransactionWords(drawing, content, view, width).ofProducer());
+                }
+                parts.addAll(
+                        new ProducerMemory(drawing, content, contents, view, ink, width).parts());
+                NoteOnCard note = new NoteOnCard(drawing, content, view, width);
+                if (showsBatch) {
+                    parts.addAll(new LingeringNote(note, ink).parts());
+                }
+                if (batches.refersTo(Sign.BATCH_COSTS, view)) {
+                    parts.addAll(new BatchCosts(note, ink, producer.rate()).parts());
+                }
+                List<CardPart> asked =
+                        new ArrayList<>(new RouteNotes(drawing, content, view, width).ofProducer());
+                asked.addAll(new RemainderNote(note, ink, contents).parts());
+                extras.addAll(
+                        !asked.isEmpty()
+                                ? asked
+                                : new ProducerNote(drawing, content, contents, view, ink, width)
+                                        .parts(
+                                                (records > 0 && content.chapterWants(Sign.NOTE))
+                                                        || options.refersTo(Sign.NOTE, subject)));
+            }
+        }
+        if (view != null) {
+            NoteOnCard note = new NoteOnCard(drawing, content, view, width);
+            parts.addAll(new LoadNote(note, ClientColours.ink(client)).parts());
+            parts.addAll(new QuotaNotes(note, client).parts(detail));
+            extras.addAll(0, new InjectedNote(note).parts(detail));
+        }
+        for (TurnControl control : controls) {
+            if (control.client().equals(client.name())) {
+                extras.add(new CardPart.Button(control));
+            }
+        }
+        return new ClientCard(
+                client,
+                options,
+                detail,
+                cardWidth,
+                state,
+                badges(client, state, detail),
+                asides,
+                parts,
+                extras);
+    }
+
+    /// For a stage without such cards: those parts of the card that a text refers to.
+    public List<Note> namedNotes(StageClient client) {
+        if (client.view() == null || !content.isFocused()) {
+            return List.of();
+        }
+        ClientCard card = card(client, ClientDetail.FULL, 0, ONE_LINE);
+        List<Note> notes = new ArrayList<>();
+        for (CardPart part :
+                Stream.concat(card.parts().stream(), card.extras().stream()).toList()) {
+            if (part
+                            instanceof
+                            CardNote(
+                                    String id,
+                                    List<CardPart> lines,
+                                    boolean _,
+                                    SignMeaning meaning)
+                    && meaning.sign() != null
+                    && !lines.isEmpty()) {
+                String whole = lines.stream().map(CardPart::text).collect(Collectors.joining(", "));
+                notes.add(
+                        content.marked(
+                                        Note.of(
+                                                id,
+                                                Note.Look.PILL,
+                                                meaning,
+                                                whole,
+                                                lines.getFirst().text()))
+                                .withTip(whole));
+            }
+        }
+        return notes.stream()
+                .filter(note ->
+                        note.isNamed()
+                                || content.implies(Objects.requireNonNull(note.meaning().sign())))
+                .toList();
+    }
+
+    private List<CardPart> aboutTransactionsAndWriting(
+            StageClient client, ClientDetail detail, double width) {
+        ClientView view = client.view();
+        StageOptions options = content.options();
+        List<CardPart> parts = new ArrayList<>();
+        if (view == null || options.showsInternals()) {
+            return parts;
+        }
+        Ink ink = ClientColours.ink(client);
+        List<Pipeline> own =
+                content.pipelines().stream()
+                        .filter(each -> each.reader().name().equals(view.name()))
+                        .toList();
+        boolean hasRoom = detail.compareTo(ClientDetail.SHORT) <= 0;
+        if ((own.isEmpty()
+                        && hasRoom
+                        && content.chapterWants(
+                                Sign.ISOLATION,
+                                Sign.ABORTED,
+                                Sign.LAST_STABLE_OFFSET,
+                                Sign.TRANSACTION))
+                || options.refersTo(Sign.ISOLATION, new Subject.OfClient(view.name()))) {
+            parts.addAll(new TransactionWords(drawing, content, view, width).ofConsumer(ink));
+        }
+        if (options.isLesson() || hasRoom) {
+            own.forEach(each -> parts.addAll(written(each.writer(), ink, width)));
+        }
+        return parts;
+    }
+
+    /// What the card says about the writing. A text that refers to the producer means these words.
+    private List<CardPart> written(ClientView writer, Ink ink, double width) {
+        Produced totals = Objects.requireNonNullElse(writer.produced(), Produced.NOTHING);
+        String text = say("has written %s to %s", grouped(totals.acknowledged()), writer.topic());
+        List<CardPart> lines =
+                CardPart.Line.wrapped(
+                        drawing, text, TextStyle.STRONG, Ink.TEXT, CardNote.inner(width));
+        lines.addAll(
+                new TransactionWords(drawing, content, writer, CardNote.inner(width)).ofProducer());
+        Subject subject = new Subject.OfClient(writer.name());
+        List<CardPart> parts = new ArrayList<>();
+        parts.add(
+                new CardNote(
+                        "writes-" + writer.name(),
+                        lines,
+                        false,
+                        new SignMeaning(null, List.of(subject), null, ink)));
+        if (content.options().refersTo(Sign.NAME_TAG, subject)) {
+            StageClient client =
+                    new StageClient(writer.name(), StageClient.Kind.PRODUCER, writer, null, null);
+            parts.addAll(new NameTag(drawing, content, client, width).parts());
+        }
+        return parts;
+    }
+
+    private List<CardBadge> badges(
+            StageClient client, @Nullable ClientState state, ClientDetail detail) {
+        List<CardBadge> badges = new ArrayList<>();
+        if (state != null && (state != ClientState.WORKING || content.wants(Sign.STATE))) {
+            badges.add(state.pill(client.name()));
+        }
+        QuotaNotes.badge(content.snapshot(), client).ifPresent(badges::add);
+        boolean hasPill = !badges.isEmpty();
+        new HeldRecords(content, contents, client).pill().ifPresent(badges::add);
+        if (!content.options().showsInternals()) {
+            return badges;
+        }
+        StaleBadge stale = StaleBadge.of(content.snapshot(), client.name(), content.nowMs());
+        if (stale != null) {
+            badges.add(stale.badge());
+        }
+        ClientView view = client.view();
+        if (view != null && !view.inApp() && !hasPill && detail != ClientDetail.ROW) {
+            Tint edge = Tint.of(Ink.CARD_BORDER);
+            badges.add(new CardBadge(say("external"), TextStyle.SMALL, Ink.MUTED, edge));
+        }
+        return badges;
+    }
+
+    /// A member needs the room for its partitions, and a producer of the app for its results. An
+    /// outside client has the line while there is nothing else to say, or for an unusual end.
+    private static boolean hasSettingsLine(StageClient client, ClientDetail detail) {
+        ClientView view = client.view();
+        if (view != null && !view.inApp() && !(view.writes().isEmpty() && view.reads().isEmpty())) {
+            return !view.isHere()
+                    && !view.gone().equals(ClientsFold.LEFT)
+                    && detail != ClientDetail.ROW;
+        }
+        boolean hasResults = view != null && view.inApp() && view.produces();
+        return client.member() == null
+                && detail != ClientDetail.ROW
+                && (detail == ClientDetail.FULL || !hasResults);
+    }
+
+    /// The line with a client's settings, or with why it has ended, from the longest to the
+    /// shortest. A setting is left out rather than cut; the tooltip has all of them.
+    private static List<String> settings(ClientView client) {
+        if (!client.isHere()) {
+            return List.of(client.gone().isEmpty() ? say("disconnected") : say(client.gone()));
+        }
+        if (!client.inApp()) {
+            int requests = client.links().stream().mapToInt(Link::requestsPerSecond).sum();
+            String rate = say("%s req/s", requests);
+            return List.of(does(client) + " · " + rate, rate);
+        }
+        List<String> words = new ArrayList<>();
+        client.settings().forEach((key, value) -> words.add(setting(key, value)));
+        List<String> lines = new ArrayList<>();
+        for (int count = words.size(); count > 0; count--) {
+            String line = String.join(" · ", words.subList(0, count));
+            lines.add(line);
+            lines.add(line.replace(" rec/s", "/s"));
+        }
+        return lines;
+    }
+
+    private static String does(ClientView client) {
+        if (client.produces()) {
+            return say(client.consumes() ? "writes, reads" : "writes");
+        }
+        if (client.consumes()) {
+            return say("reads");
+        }
+        return say(client.administers() ? "admin" : "connected");
+    }
+
+    private static String setting(String key, String value) {
+        if (value.isEmpty()) {
+            return key;
+        }
+        if (key.equals("protocol") && value.equals("assigned")) {
+            return say("no group");
+        }
+        return value.indexOf(' ') >= 0 ? value : key + "=" + value;
+    }
+}

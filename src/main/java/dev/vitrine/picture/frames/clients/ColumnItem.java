@@ -1,0 +1,122 @@
+package dev.vitrine.picture.frames.clients;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.picture.frames.parts.ClientPlaces;
+import dev.vitrine.picture.frames.parts.StageButton;
+import dev.vitrine.picture.scene.Highlight;
+import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.picture.shapes.Tint;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.function.BiFunction;
+
+/// What has a place of its own in a column of clients.
+public sealed interface ColumnItem
+        permits ClientCard,
+                GroupFrame,
+                ClientOutline,
+                ReplicaList,
+                DatabaseBox,
+                LagChart,
+                ColumnItem.Empty {
+    double height();
+
+    /// For each part that has a place of its own, the least distance to the next one or to the end.
+    default List<Double> heights() {
+        return List.of(height());
+    }
+
+    /// The same with other cards.
+    ///
+    /// @param change gets the index of a part, and its card
+    default ColumnItem withCards(BiFunction<Integer, ClientCard, ClientCard> change) {
+        return this;
+    }
+
+    /// @param places learns where its cards are
+    void draw(DrawingBuilder drawing, Box box, Highlight highlight, ClientPlaces places);
+
+    /// Draws it in a column.
+    ///
+    /// @param tops of its parts
+    default void draw(
+            DrawingBuilder drawing,
+            Box column,
+            List<Double> tops,
+            Highlight highlight,
+            ClientPlaces places) {
+        draw(
+                drawing,
+                new Box(column.x(), tops.getFirst(), column.width(), height()),
+                highlight,
+                places);
+    }
+
+    /// Says that a column is empty.
+    ///
+    /// @param button what a click asks for; null if the stage takes no clicks
+    record Empty(String words, @Nullable StageButton button) implements ColumnItem {
+        private static final double HEIGHT = 48;
+
+        /// From the middle to each of the two lines of a button.
+        private static final double LINE = 9;
+
+        public static Empty of(StageContent content, boolean produces) {
+            String words = say(produces ? "no producer yet" : "no consumer yet");
+            StageButton add =
+                    produces ? new StageButton.AddProducer() : new StageButton.AddConsumer();
+            return new Empty(words, content.isExplored() ? add : null);
+        }
+
+        @Override
+        public double height() {
+            return HEIGHT;
+        }
+
+        @Override
+        public void draw(
+                DrawingBuilder drawing, Box box, Highlight highlight, ClientPlaces places) {
+            Tint ground = Tint.of(Ink.STAGE);
+            Tint edge = Tint.of(Ink.CARD_BORDER);
+            drawing.add(
+                    new Shape.Plate(box, ClientCard.RADIUS, ground, edge, 1.5, Shape.Dash.DASHED));
+            String shown = drawing.fit(words, box.width() - 12, TextStyle.BODY);
+            drawing.labelCentred(
+                    box.centreX(),
+                    box.centreY() - (button == null ? 0 : LINE),
+                    shown,
+                    TextStyle.BODY,
+                    Tint.of(Ink.MUTED),
+                    ground);
+            if (button != null) {
+                boolean produces = button instanceof StageButton.AddProducer;
+                String text = "+ " + say("Add one");
+                drawing.labelCentred(
+                        box.centreX(),
+                        box.centreY() + LINE,
+                        text,
+                        TextStyle.STRONG,
+                        Tint.of(Ink.ACCENT),
+                        ground);
+                drawing.add(
+                        new DrawnElement(
+                                        produces ? "first-producer" : "first-consumer",
+                                        DrawnElement.Role.BUTTON,
+                                        words,
+                                        "",
+                                        say(produces ? "New producer" : "New consumer"),
+                                        box)
+                                .with(button));
+            }
+        }
+    }
+}

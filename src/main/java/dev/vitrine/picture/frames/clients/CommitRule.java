@@ -1,0 +1,80 @@
+package dev.vitrine.picture.frames.clients;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.ChangeableSetting;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.picture.frames.parts.CardNote;
+import dev.vitrine.picture.frames.parts.CardPart;
+import dev.vitrine.picture.scene.ClientColours;
+import dev.vitrine.picture.scene.StageClient;
+import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.workload.ConsumerPlan.Commit;
+import dev.vitrine.workload.ShownConsumer;
+
+import java.util.List;
+
+/// Says on a consumer's card when it commits, while a text refers to that.
+///
+/// @param width of the note
+record CommitRule(
+        DrawingBuilder drawing, StageContent content, StageClient consumer, double width) {
+    List<CardPart> parts() {
+        ClientView view = consumer.view();
+        SignMeaning meaning =
+                SignMeaning.of(
+                        Sign.COMMIT_RULE,
+                        ClientColours.ink(consumer),
+                        new Subject.OfClient(consumer.name()),
+                        new Subject.OfGroup(consumer.groupName()));
+        if (view == null || !content.options().refersTo(meaning)) {
+            return List.of();
+        }
+        String words = words(view);
+        if (words.isEmpty()) {
+            return List.of();
+        }
+        List<CardPart> lines =
+                CardPart.Line.wrapped(
+                        drawing, words, TextStyle.NAME, Ink.TEXT, CardNote.inner(width));
+        return List.of(new CardNote("commit-rule-" + view.name(), lines, false, meaning));
+    }
+
+    /// Empty if the rule is not known.
+    private String words(ClientView view) {
+        if (new ShownConsumer(view.settings()).commitsInTransactions()) {
+            return say("Its offset is part of the transaction.");
+        }
+        for (Commit each : Commit.values()) {
+            if (each.text().equals(view.settings().get(ChangeableSetting.COMMIT))) {
+                return content.isGrid() ? fewWords(each) : words(each);
+            }
+        }
+        return "";
+    }
+
+    private static String words(Commit commit) {
+        return switch (commit) {
+            case AUTO -> say("It commits by itself, but only when it asks for more records.");
+            case BEFORE_PROCESSING -> say("It commits first, and then it works.");
+            case AFTER_PROCESSING -> say("It works first, and then it commits.");
+            case NEVER -> say("It never commits.");
+        };
+    }
+
+    /// A member's card in the grid has one short line for it.
+    private static String fewWords(Commit commit) {
+        return switch (commit) {
+            case AUTO -> say("commits automatically");
+            case BEFORE_PROCESSING -> say("1. commit, 2. process");
+            case AFTER_PROCESSING -> say("1. process, 2. commit");
+            case NEVER -> say("never commits");
+        };
+    }
+}

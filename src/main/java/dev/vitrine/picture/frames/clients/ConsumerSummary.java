@@ -1,0 +1,350 @@
+package dev.vitrine.picture.frames.clients;
+
+import static dev.vitrine.picture.shapes.NumberFormats.grouped;
+import static dev.vitrine.text.Texts.english;
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.ChangeableSetting;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.picture.frames.parts.CardPart;
+import dev.vitrine.picture.frames.parts.ClientDetail;
+import dev.vitrine.picture.scene.Membership;
+import dev.vitrine.picture.scene.ReceivedRecords;
+import dev.vitrine.picture.scene.RecordContents;
+import dev.vitrine.picture.scene.StageClient;
+import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageOptions;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.picture.words.LagText;
+import dev.vitrine.picture.words.OutsideClientText;
+import dev.vitrine.projection.snapshot.OutsideClient;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Snapshot.Consumed;
+import dev.vitrine.projection.snapshot.Snapshot.GroupView;
+import dev.vitrine.projection.snapshot.Snapshot.MemberView;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.projection.snapshot.Snapshot.TopicView;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.workload.ConsumerPlan.Commit;
+import dev.vitrine.workload.ReceivedRecord;
+import dev.vitrine.workload.ShownConsumer;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// Says what a consumer reads, and what it has received.
+public record ConsumerSummary(
+        StageContent content, StageClient consumer, @Nullable ClientState state) {
+    /// Above the list of records.
+    static final double LIST_AIR = 4;
+
+    /// The longest list of received records.
+    static final int RECEIVED_MAX = 5;
+
+    /// A part of the records needs a heading and two of them. Less would read as all of them.
+    private static final int PART_LINES_MIN = 3;
+
+    /// How much it has read, and its partitions, as far as the detail allows.
+    List<CardPart> parts(DrawingBuilder drawing, ClientDetail detail, double width) {
+        List<CardPart> parts = new ArrayList<>();
+        List<String> read = detail == ClientDetail.FULL ? hasRead() : List.of();
+        if (!read.isEmpty()) {
+            // At a high rate the numbers change their width in every frame, and so would a break.
+            parts.addAll(
+                    content.options().showsInternals()
+                            ? List.of(CardPart.Line.firstThatFits(drawing, read, Ink.MUTED, width))
+                            : CardPart.Line.wrapped(
+                                    drawing, read.getFirst(), TextStyle.BODY, Ink.MUTED, width));
+        }
+        if (detail == ClientDetail.FULL || detail == ClientDetail.SHORT) {
+            parts.addAll(assignment(drawing, width));
+            if (isBack()) {
+                parts.addAll(warning(drawing, say("was thrown out, is back"), width));
+            }
+        }
+        return parts;
+    }
+
+    /// Why it began where it did, why it failed, and how it got its place.
+    List<CardPart> notes(DrawingBuilder drawing, ClientDetail detail, double width) {
+        ClientView view = consumer.view();
+        if (view == null || content.options().showsInternals()) {
+            return List.of();
+        }
+        NoteOnCard note = new NoteOnCard(drawing, content, view, width);
+        List<CardPart> notes = new ArrayList<>(new StartNote(note, consumer).parts(detail));
+        boolean hasRoom = detail == ClientDetail.FULL && !content.isFocused();
+        notes.addAll(new FailureNote(note, consumer).parts(hasRoom));
+        notes.addAll(new ReturnNote(note, consumer).parts());
+        return notes;
+    }
+
+    /// The table of its last values, if a text refers to it.
+    List<CardPart> table(
+            DrawingBuilder drawing, RecordContents contents, ReceivedRecords source, double width) {
+        ClientView view = consumer.view();
+        return view == null
+                ? List.of()
+                : new TableNote(new NoteOnCard(drawing, content, view, width), consumer, contents)
+                        .parts(source);
+    }
+
+    /// Whether it lost its place in the group while it ran, and has joined again.
+    private boolean isBack() {
+        StageOptions options = content.options();
+        return !options.showsInternals()
+                && options.explains(Term.HEARTBEAT)
+                && consumer.isHere()
+                && consumer.member() != null
+                && new Membership(consumer).hasLeft();
+    }
+
+    /// The texts for the place beside its name. They stand in for parts that have no room.
+    public List<String> asides(ClientDetail detail) {
+        MemberView member = consumer.member();
+        if (detail == ClientDetail.FULL) {
+            return List.of();
+        }
+        if (detail != ClientDetail.ROW || member == null) {
+            return hasRead();
+        }
+        if (member.assignment().isEmpty()) {
+            GroupView group = consumer.group();
+            return group != null && !group.hasConsumers()
+                    ? List.of()
+                    : List.of(say("no partitions"), say("idle"));
+        }
+        String owns = say("owns %s", grouped(member.assignment().size()));
+        String lag = say("lag %s", LagText.total(consumer.lags()));
+        return List.of(owns + " · " + lag, owns, lag);
+    }
+
+    /// Its partitions, or why it has none. A member that has stopped keeps them until it has left.
+    private List<CardPart> assignment(DrawingBuilder drawing, double width) {
+        StageOptions options = content.options();
+        GroupView group = consumer.group();
+        if (group == null || !group.hasConsumers()) {
+            return List.of();
+        }
+        Membership membership = new Membership(consumer);
+        boolean hasNames = options.explains(Term.PARTITION);
+        if (consumer.member() == null) {
+            // Who had what matters only while others go on.
+            boolean tells = hasNames && !options.showsInternals() && !group.members().isEmpty();
+            List<TopicPartition> had = tells ? membership.had() : List.of();
+            return had.isEmpty() ? List.of() : named(drawing, english("had %s"), had, width);
+        }
+        List<TopicPartition> shown =
+                options.showsInternals() || !consumer.isHere()
+                        ? membership.assigned()
+                        : membership.owned();
+        if (shown.isEmpty()) {
+            List<TopicPartition> gaveBack = hasNames ? membership.gaveBack() : List.of();
+            if (state == ClientState.PAUSED && !gaveBack.isEmpty()) {
+                return named(drawing, english("gave back %s"), gaveBack, width);
+            }
+            boolean isWaiting = group.state().isRebalancing() || !membership.assigned().isEmpty();
+            String words = say(isWaiting ? "waits for work" : "has nothing to do");
+            Ink ink = isWaiting ? Ink.MUTED : Ink.WARNING_TEXT;
+            return consumer.isHere()
+                    ? CardPart.Line.wrapped(drawing, words, TextStyle.STRONG, ink, width)
+                    : List.of();
+        }
+        List<CardPart> parts = new ArrayList<>();
+        if (state == ClientState.AWAY) {
+            parts.addAll(warning(drawing, say("its place is kept"), width));
+        }
+        // In lessons a chip means that the member owns the partition.
+        if (hasNames
+                && !(group.isShared() && options.isLesson())
+                && (!content.isFocused()
+                        || content.partitions().size() > 1
+                        || group.members().size() > 1)) {
+            parts.addAll(CardPart.Partitions.wrapped(drawing, content, group, shown, width));
+        }
+        return parts;
+    }
+
+    private static List<CardPart> warning(DrawingBuilder drawing, String words, double width) {
+        return CardPart.Line.wrapped(drawing, words, TextStyle.STRONG, Ink.WARNING_TEXT, width);
+    }
+
+    /// A line with the names of partitions, or else with their number.
+    private static List<CardPart> named(
+            DrawingBuilder drawing, String template, List<TopicPartition> ids, double width) {
+        String names = String.join(", ", ids.stream().map(TopicPartition::toString).toList());
+        String count = say("%s {partition|partitions}", ids.size());
+        List<String> texts = List.of(say(template, names), say(template, count));
+        return List.of(CardPart.Line.firstThatFits(drawing, texts, Ink.MUTED, width));
+    }
+
+    /// The newest records that it received, as lines.
+    List<CardPart> received(ReceivedRecords source, int recordsMax) {
+        Consumed consumed = consumed();
+        boolean hasTopic =
+                consumer.topics().stream().anyMatch(each -> content.snapshot().topic(each) != null);
+        if (consumed == null
+                || recordsMax == 0
+                || !hasTopic
+                || isOneOfMany()
+                || !DatabaseBox.tables(content, consumer).isEmpty()) {
+            return List.of();
+        }
+        List<CardPart> lines = new ArrayList<>();
+        List<ReceivedRecord> newest =
+                source.newest(
+                        consumer.name(), consumed.consumed(), Math.min(recordsMax, RECEIVED_MAX));
+        int listed = newest.size();
+        if (listed == Math.min(recordsMax, RECEIVED_MAX) && consumed.consumed() > listed) {
+            if (listed < PART_LINES_MIN) {
+                return List.of();
+            }
+            // The first line says which part of the records this is.
+            ClientView view = consumer.view();
+            long ofRun = consumed.consumed() - (view == null ? 0 : view.run().recordsBefore());
+            boolean isWholeRun = ofRun > 0 && ofRun < listed;
+            listed = isWholeRun ? (int) ofRun : listed - 1;
+            String part = isWholeRun ? say("since its restart:") : say("the last %s:", listed);
+            lines.add(CardPart.Line.of(part, TextStyle.BODY, Ink.MUTED));
+        }
+        newest.stream()
+                .skip((long) newest.size() - listed)
+                .forEach(record -> lines.add(line(record)));
+        if (!lines.isEmpty()) {
+            lines.addFirst(new CardPart.Space(LIST_AIR));
+        }
+        return lines;
+    }
+
+    /// Where members share partitions, the marks in the logs show who has read what.
+    boolean isOneOfMany() {
+        GroupView group = consumer.group();
+        return group != null
+                && (group.isShared() || (group.members().size() > 1 && group.lags().size() > 1));
+    }
+
+    private CardPart line(ReceivedRecord record) {
+        Ink ink = consumer.isHere() ? Ink.TEXT : Ink.MUTED;
+        List<CardPart.Span> spans = new ArrayList<>();
+        if (!record.key().isEmpty()) {
+            spans.add(new CardPart.Span(record.key(), TextStyle.STRONG, ink));
+        }
+        String value = record.content() == null ? say("deleted") : record.content();
+        if (!value.isEmpty()) {
+            spans.add(new CardPart.Span(value, TextStyle.BODY, ink));
+        }
+        if (spans.isEmpty()) {
+            String offset = say("offset %s", grouped(record.offset()));
+            spans.add(new CardPart.Span(offset, TextStyle.BODY, ink));
+        }
+        if (record.again()) {
+            spans.add(
+                    new CardPart.Span(say("read again"), TextStyle.SMALL_STRONG, Ink.WARNING_TEXT));
+        }
+        return new CardPart.Line(spans);
+    }
+
+    private @Nullable Consumed consumed() {
+        ClientView view = consumer.view();
+        return view == null ? null : view.consumed();
+    }
+
+    /// How many records it has read, as a sentence and as numbers only. A consumer that reads alone
+    /// also says of how many. For an external one these are the records that the brokers sent.
+    private List<String> hasRead() {
+        ClientView view = consumer.view();
+        if (view == null) {
+            return List.of();
+        }
+        OutsideClient seen = view.outside();
+        if (seen != null) {
+            OutsideClientText text = new OutsideClientText(view, seen);
+            return text.hasRead() ? List.of(text.read(), grouped(seen.read())) : List.of();
+        }
+        Consumed consumed = consumed();
+        long read = consumed == null ? 0 : consumed.consumed() - consumed.duplicates();
+        String number = grouped(read);
+        if (consumer.isShared()) {
+            return read == 0 && content.options().isLesson()
+                    ? List.of()
+                    : List.of(say("has done %s", number));
+        }
+        GroupView group = consumer.group();
+        // In free play, the other records may have gone to earlier members, or were passed over.
+        if (content.options().isLesson() && (group == null || group.members().size() <= 1)) {
+            long stored = stored();
+            // Both copies of a record that is stored twice count as one, so "7 of 8" may be all.
+            if (consumed != null
+                    && read < stored
+                    && consumed.consumed() == stored
+                    && !content.options().showsInternals()) {
+                String again = grouped(consumed.duplicates());
+                return List.of(
+                        say("has read %s, and %s again", number, again),
+                        say("has read %s", number));
+            }
+            if (stored == read || (stored > read && !areOthersDone(view))) {
+                String all = grouped(stored);
+                String sentence =
+                        isAboutWork(view)
+                                ? say("has done %s of %s", number, all)
+                                : say("has read %s of %s", number, all);
+                return List.of(sentence, say("%s of %s", number, all));
+            }
+        }
+        String sentence = say("has read %s", number);
+        return content.options().showsInternals() ? List.of(sentence, number) : List.of(sentence);
+    }
+
+    /// Whether the records that it has not read are done: an earlier member of its group has read
+    /// them, or they are dead letters. Then "14 of 24" would look like lag.
+    private boolean areOthersDone(ClientView view) {
+        GroupView group = consumer.group();
+        if (group == null || group.totalLag() != 0 || isAboutWork(view)) {
+            return false;
+        }
+        return !new ShownConsumer(view.settings()).deadLetterTopic().isEmpty()
+                || content.snapshot().clients().stream()
+                        .filter(other -> other.group().equals(group.name()))
+                        .filter(other -> !other.name().equals(view.name()))
+                        .map(ClientView::consumed)
+                        .anyMatch(totals -> totals != null && totals.consumed() > 0);
+    }
+
+    /// Whether a lesson tells the records that it has fetched from those that it has processed.
+    private boolean isAboutWork(ClientView view) {
+        StageOptions options = content.options();
+        return options.isLesson()
+                && new ShownConsumer(view.settings()).takesTime()
+                && (options.refersTo(Sign.COMMIT_RULE, new Subject.OfClient(view.name()))
+                        || Commit.BEFORE_PROCESSING
+                                .text()
+                                .equals(view.settings().get(ChangeableSetting.COMMIT)));
+    }
+
+    /// The records of its topics that consumers can read: those before the high watermarks.
+    private long stored() {
+        long records = 0;
+        for (TopicView topic : content.snapshot().topics()) {
+            if (consumer.topics().contains(topic.name())) {
+                for (PartitionView partition : topic.partitions()) {
+                    ReplicaView log = partition.log(partition.leader());
+                    records +=
+                            log == null
+                                    ? partition.highWatermark()
+                                    : log.highWatermark()
+                                            - log.markersFrom(0)
+                                            + log.markersFrom(log.highWatermark());
+                }
+            }
+        }
+        return records;
+    }
+}

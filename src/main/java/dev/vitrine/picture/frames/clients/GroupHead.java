@@ -1,0 +1,243 @@
+package dev.vitrine.picture.frames.clients;
+
+import static dev.vitrine.picture.shapes.NumberFormats.grouped;
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.picture.frames.parts.CardBadge;
+import dev.vitrine.picture.frames.parts.CardPart;
+import dev.vitrine.picture.frames.parts.ClientDetail;
+import dev.vitrine.picture.frames.parts.Tooltips;
+import dev.vitrine.picture.scene.Membership;
+import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageOptions;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.picture.signs.marks.RightsWords;
+import dev.vitrine.picture.words.LagText;
+import dev.vitrine.projection.snapshot.GroupProtocol;
+import dev.vitrine.projection.snapshot.GroupState;
+import dev.vitrine.projection.snapshot.Snapshot.GroupView;
+import dev.vitrine.projection.snapshot.Subject;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/// Says what is explained about a group, for the head and the foot of its frame.
+///
+/// @param group null while no coordinator knows it
+/// @param ink its colour
+public record GroupHead(String name, @Nullable GroupView group, Ink ink, StageContent content) {
+    StageOptions options() {
+        return content.options();
+    }
+
+    /// Whether the whole frame shows a rebalance.
+    boolean showsRebalance() {
+        return group != null
+                && group.state().isRebalancing()
+                && options().explains(Term.REBALANCE)
+                && !options().showsInternals();
+    }
+
+    /// Its state. Without the internals only a rebalance is worth a word.
+    List<CardBadge> badges() {
+        if (group == null || !options().explains(Term.REBALANCE)) {
+            return List.of();
+        }
+        if (showsRebalance()) {
+            Subject subject = new Subject.OfGroup(name);
+            SignMeaning meaning = SignMeaning.of(Sign.STATE, Ink.WARNING_TEXT, subject);
+            return List.of(
+                    CardBadge.pill("state-group-" + name, say("rebalancing"), true, meaning));
+        }
+        GroupState state = group.state();
+        if (state.isRebalancing()) {
+            return badge(say("REBALANCING"), Ink.WARNING_TEXT, Ink.WARNING);
+        }
+        String word = state.toString().toUpperCase(Locale.ROOT);
+        Ink colour = state == GroupState.STABLE ? Ink.GOOD_TEXT : Ink.MUTED;
+        return options().showsInternals() && !word.isEmpty()
+                ? badge(word, colour, colour)
+                : List.of();
+    }
+
+    private static List<CardBadge> badge(String word, Ink ink, Ink edge) {
+        Tint tint = Tint.mix(edge, 0.5, Ink.STAGE);
+        return List.of(new CardBadge(word, TextStyle.SMALL_STRONG, ink, tint));
+    }
+
+    /// The lines below its name. With the internals their number does not depend on the group's
+    /// state. Where members are counted, the last line does that.
+    List<CardPart> lines(DrawingBuilder drawing, ClientDetail detail, double width) {
+        if (group == null || !options().showsInternals()) {
+            boolean hasLine = hasGeneration() || hasLag();
+            List<CardPart> lines = new ArrayList<>();
+            if (group != null && isWanted(Sign.GENERATION) && options().explains(Term.GENERATION)) {
+                lines.add(pill(Sign.GENERATION, say("generation %s", grouped(group.generation()))));
+            } else if (hasLine && detail != ClientDetail.BARE) {
+                lines.add(
+                        content.names(Sign.LAG)
+                                ? CardPart.Line.of(explained(), TextStyle.TITLE, ink)
+                                : CardPart.Line.of(explained(), TextStyle.BODY, Ink.MUTED));
+            }
+            return lines;
+        }
+        List<CardPart> lines = new ArrayList<>();
+        lines.add(CardPart.Line.firstThatFits(drawing, protocol(group), Ink.MUTED, width));
+        if (detail != ClientDetail.BRIEF) {
+            lines.add(new CardPart.GroupLag(group));
+        }
+        if (detail.countsMembers()) {
+            String count = count(group, detail == ClientDetail.BRIEF);
+            lines.add(CardPart.Line.of(count, TextStyle.BODY, Ink.TEXT));
+        }
+        return lines;
+    }
+
+    /// The lines that come and go. They stand below the cards, so that these stay where they are.
+    List<CardPart> foot(DrawingBuilder drawing, double width) {
+        List<CardPart> lines = new ArrayList<>();
+        if (group == null || !options().showsInternals()) {
+            if (group != null && isWanted(Sign.PROTOCOL)) {
+
+                lines.add(pill(Sign.PROTOCOL, say(group.protocol().message())));
+            }
+            lines.addAll(nobodyReads(drawing, width));
+            lines.addAll(new RightsWords(drawing, content).ofGroup(name, width));
+        }
+        return lines;
+    }
+
+    /// The height of the line that a lesson keeps below the name; 0 if it has none.
+    static double lineHeight(StageContent content) {
+        if (content.willExplain(Term.GENERATION) && content.chapterWants(Sign.GENERATION)) {
+            return CardPart.Pill.HEIGHT;
+        }
+        return content.willExplain(Term.LAG) && content.chapterWants(Sign.LAG)
+                ? CardPart.Line.HEIGHT
+                : 0;
+    }
+
+    private boolean hasGeneration() {
+        return options().explains(Term.GENERATION) && content.chapterWants(Sign.GENERATION);
+    }
+
+    private boolean hasLag() {
+        return options().explains(Term.LAG) && content.chapterWants(Sign.LAG);
+    }
+
+    private boolean isWanted(Sign sign) {
+        return options().refersTo(sign, new Subject.OfGroup(name));
+    }
+
+    private CardPart pill(Sign sign, String words) {
+        SignMeaning meaning = SignMeaning.of(sign, ink, new Subject.OfGroup(name));
+        return new CardPart.Pill(CardBadge.pill(sign.word() + "-" + name, words, false, meaning));
+    }
+
+    /// A pill, and below it the partitions that have no owner.
+    private List<CardPart> nobodyReads(DrawingBuilder drawing, double width) {
+        if (group == null || !options().explains(Term.PARTITION)) {
+            return List.of();
+        }
+        List<TopicPartition> ids = Membership.unowned(group);
+        boolean isEmptyGroup = group.members().isEmpty() && isWanted(Sign.NOBODY_READS);
+        if ((ids.isEmpty() && !isEmptyGroup)
+                || !content.snapshot().usage().assigners(name).isEmpty()) {
+            return List.of();
+        }
+        List<Subject> about = new ArrayList<>(List.of(new Subject.OfGroup(name)));
+        ids.forEach(id -> about.add(new Subject.OfPartition(id.topic(), id.partition())));
+        SignMeaning meaning = new SignMeaning(Sign.NOBODY_READS, about, null, Ink.WARNING_TEXT);
+        String words = say("nobody reads");
+        List<CardPart> parts = new ArrayList<>();
+        parts.add(new CardPart.Pill(CardBadge.pill("nobody-reads-" + name, words, false, meaning)));
+        if (!ids.isEmpty()) {
+            parts.addAll(CardPart.Partitions.wrapped(drawing, content, group, ids, width));
+        }
+        return parts;
+    }
+
+    public String title() {
+        return say(
+                group != null && group.isShared()
+                        ? "share group %s"
+                        : isBesideShareGroup() ? "consumer group %s" : "group %s",
+                content.nameOf(name));
+    }
+
+    private boolean isBesideShareGroup() {
+        return options().isLesson() && content.groups().stream().anyMatch(GroupView::isShared);
+    }
+
+    public DrawnElement element(Box frame) {
+        Subject subject = new Subject.OfGroup(name);
+        return new DrawnElement(
+                        "group-" + name,
+                        DrawnElement.Role.GROUP,
+                        name,
+                        group == null ? "" : group.state().toString(),
+                        tip(),
+                        frame,
+                        subject)
+                .with(new SignMeaning(null, List.of(subject), null, ink));
+    }
+
+    String tip() {
+        return group != null && options().showsInternals()
+                ? Tooltips.of(group)
+                : (title() + "\n" + explained()).strip();
+    }
+
+    /// Its generation and its lag, as far as they are explained.
+    private String explained() {
+        List<String> words = new ArrayList<>();
+        if (group != null && !group.isShared() && hasGeneration()) {
+            words.add(say("generation %s", grouped(group.generation())));
+        }
+        if (group != null && hasLag() && group.isLagKnown()) {
+            words.add(say("lag %s", LagText.total(group.lags())));
+        }
+        return String.join(" · ", words);
+    }
+
+    /// The protocol, the assignor and the generation or epoch, from the longest to the shortest.
+    private static List<String> protocol(GroupView group) {
+        if (group.protocol() == GroupProtocol.UNKNOWN) {
+            return List.of(say(group.protocol().message()));
+        }
+        if (group.protocol() != GroupProtocol.CLASSIC) {
+            String epoch = say("epoch %s", group.generation());
+            return List.of(
+                    say(group.protocol().message()) + " · " + epoch,
+                    (group.isShared() ? group.protocol().toString() : say("consumer"))
+                            + " · "
+                            + epoch,
+                    epoch);
+        }
+        String generation = say("generation %s", group.generation());
+        String classic = say("classic") + " · ";
+        String assignor = group.assignor().isEmpty() ? "" : group.assignor() + " · ";
+        return List.of(classic + assignor + generation, classic + generation, generation);
+    }
+
+    /// The number of members, and how many of them have no partitions.
+    private static String count(GroupView group, boolean withLag) {
+        int members = group.members().size();
+        long idle = group.members().stream().filter(each -> each.assignment().isEmpty()).count();
+        return say("%s {member|members}", grouped(members))
+                + (idle == 0 || !group.hasConsumers() ? "" : " · " + say("%s idle", grouped(idle)))
+                + (withLag ? " · " + say("lag %s", LagText.total(group.lags())) : "");
+    }
+}

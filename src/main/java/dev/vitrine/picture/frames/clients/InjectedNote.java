@@ -1,0 +1,48 @@
+package dev.vitrine.picture.frames.clients;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.event.Event;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.picture.frames.parts.CardNote;
+import dev.vitrine.picture.frames.parts.CardPart;
+import dev.vitrine.picture.frames.parts.ClientDetail;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.TextStyle;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// Says that a client has just got an error that a fault chose.
+record InjectedNote(NoteOnCard note) {
+    List<CardPart> parts(ClientDetail detail) {
+        Event.ResponseSent answer =
+                note.content()
+                        .snapshot()
+                        .diagnostics()
+                        .obstacles()
+                        .injected()
+                        .get(note.client().name());
+        if (answer == null
+                || (detail.compareTo(ClientDetail.SHORT) > 0 && !note.isWanted(Sign.INJECTED))) {
+            return List.of();
+        }
+        List<CardPart> lines =
+                new ArrayList<>(
+                        note.words(
+                                say("got an injected error"), TextStyle.STRONG, Ink.DANGER_TEXT));
+        // A long name breaks after an underscore.
+        String line = "";
+        for (String word : answer.error().split("(?<=_)", -1)) {
+            if (!line.isEmpty()
+                    && note.drawing().width(line + word, TextStyle.SMALL)
+                            > CardNote.inner(note.width())) {
+                lines.add(CardPart.Line.of(line, TextStyle.SMALL, Ink.TEXT));
+                line = "";
+            }
+            line += word;
+        }
+        lines.add(CardPart.Line.of(line, TextStyle.SMALL, Ink.TEXT));
+        return note.of(Sign.INJECTED, Ink.DANGER_TEXT, lines);
+    }
+}

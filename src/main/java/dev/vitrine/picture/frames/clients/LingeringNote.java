@@ -1,0 +1,255 @@
+package dev.vitrine.picture.frames.clients;
+
+import static dev.vitrine.picture.shapes.NumberFormats.grouped;
+import static dev.vitrine.picture.shapes.NumberFormats.kilobytes;
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.event.Event.LingeringBatch;
+import dev.vitrine.event.Event.SentRecord;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.picture.frames.parts.CardNote;
+import dev.vitrine.picture.frames.parts.CardPart;
+import dev.vitrine.picture.logs.RecordText;
+import dev.vitrine.picture.logs.StoredBatch;
+import dev.vitrine.picture.scene.Durations;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.NumberFormats;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.projection.snapshot.Batching;
+import dev.vitrine.projection.snapshot.Snapshot.TopicView;
+import dev.vitrine.workload.BatchSettings;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// The batch that fills in a producer: its records, its free places, and a clock for `linger.ms`.
+/// Of several batches it shows the one that leaves first. The note keeps its height while the batch
+/// comes and goes. A still picture has the limit in place of the running time.
+record LingeringNote(NoteOnCard note, Ink ink) {
+    private static final double CELL = 30;
+    private static final double PITCH_MIN = 38;
+    private static final double PITCH_MAX = 56;
+    private static final double GAP = 3;
+    private static final double AIR = 4;
+    private static final double RADIUS = 5;
+    private static final double PEN = 1.5;
+
+    private static final double CLOCK_RADIUS = 12;
+    private static final double CLOCK_PEN = 4;
+    private static final double CLOCK_ROOM = 38;
+
+    /// The straight pieces of a whole circle.
+    private static final int CLOCK_PIECES = 40;
+
+    /// The share of the time that is left in a still picture.
+    private static final double STILL_LEFT = 0.7;
+
+    private static final long SECOND_MS = 1_000;
+
+    List<CardPart> parts() {
+        Batching batching = note.client().delivery().batching();
+        List<CardPart> lines = new ArrayList<>();
+        if (batching.lingering().isEmpty()) {
+            lines.add(line(say("Its next batch"), TextStyle.NAME, Ink.TEXT));
+            lines.add(new Places(List.of(), 0, 0, 0, ink));
+            lines.add(line(say("empty"), TextStyle.STRONG, Ink.MUTED));
+            lines.add(new CardPart.Space(CardPart.Line.HEIGHT));
+        } else {
+            LingeringBatch batch = batching.lingering().getFirst();
+            String bytes = say("%s of %s", kilobytes(batch.bytes()), kilobytes(size()));
+            lines.add(
+                    new CardPart.Line(
+                            List.of(
+                                    new CardPart.Span(
+                                            say("Its next batch"), TextStyle.NAME, Ink.TEXT),
+                                    new CardPart.Span(bytes, TextStyle.BODY, Ink.MUTED))));
+            lines.add(places(batch));
+            lines.add(line(notSent(batching), TextStyle.STRONG, Ink.TEXT));
+            lines.add(line(leaves(batch), TextStyle.STRONG, ink));
+        }
+        return note.of(Sign.LINGERING, ink, lines);
+    }
+
+    private static CardPart line(String text, TextStyle style, Ink itsInk) {
+        return CardPart.Line.of(text, style, itsInk);
+    }
+
+    private long size() {
+        return new BatchSettings(note.client().settings()).size();
+    }
+
+    private static String notSent(Batching batching) {
+        String records = grouped(batching.lingeringRecords());
+        return batching.lingering().size() == 1
+                ? say("%s {record waits|records wait} for more", records)
+                : say("%s records wait in %s batches", records, batching.lingering().size());
+    }
+
+    private String leaves(LingeringBatch batch) {
+        return note.content().isStill()
+                ? say("leaves when full, or after %s", Durations.of(limitMs(batch)))
+                : say("leaves when full, or in %s", running(leftMs(batch)));
+    }
+
+    private static long limitMs(LingeringBatch batch) {
+        return Math.max(1, batch.leavesAtMs() - batch.beganAtMs());
+    }
+
+    private long leftMs(LingeringBatch batch) {
+        return Math.clamp(batch.leavesAtMs() - note.content().nowMs(), 0, limitMs(batch));
+    }
+
+    private static String running(long ms) {
+        return ms < SECOND_MS ? say("%s ms", ms) : NumberFormats.duration(ms);
+    }
+
+    private Places places(LingeringBatch batch) {
+        int fitting = (int) Math.max(2, room(CardNote.inner(note.width())) / PITCH_MIN);
+        long each =
+                Math.max(
+                        1,
+                        (batch.bytes() - StoredBatch.HEADER_BYTES) / Math.max(1, batch.records()));
+        long free = Math.max(0, (size() - batch.bytes()) / each);
+        boolean fitsWhole = batch.records() + free <= fitting;
+        double left =
+                note.content().isStill() ? STILL_LEFT : (double) leftMs(batch) / limitMs(batch);
+        return new Places(
+                fitsWhole ? cells(batch.records()) : List.of(), batch.records(), free, left, ink);
+    }
+
+    /// The names of the newest records.
+    private List<String> cells(int named) {
+        List<String> cells = new ArrayList<>();
+        // With several partitions the stage does not know which batch has a record.
+        TopicView topic = note.content().snapshot().topic(note.client().topic());
+        List<SentRecord> newest =
+                topic != null && topic.partitions().size() == 1
+                        ? note.client().delivery().newest()
+                        : List.of();
+        for (int i = newest.size() - named; i < newest.size(); i++) {
+            cells.add(i < 0 ? "" : RecordText.onCell(newest.get(i)));
+        }
+        return cells;
+    }
+
+    private static double room(double width) {
+        return width - CLOCK_ROOM - GAP;
+    }
+
+    /// The frame of the batch, and the clock beside it.
+    ///
+    /// @param cells the names of the records; none if the places are too narrow for names
+    /// @param free how many more records of their size fit
+    /// @param left the share of `linger.ms`
+    private record Places(List<String> cells, int records, long free, double left, Ink ink)
+            implements CardPart {
+        @Override
+        public double height() {
+            return CELL + 2 * (GAP + AIR);
+        }
+
+        @Override
+        public String text() {
+            return cells.isEmpty() && free > 0
+                    ? say("room for %s more", grouped(free))
+                    : String.join(", ", cells);
+        }
+
+        @Override
+        public void draw(DrawingBuilder drawing, Box area, Tint ground) {
+            double room = room(area.width());
+            double pitch = Math.min(PITCH_MAX, Math.floor(room / Math.max(1, records + free)));
+            double width = cells.isEmpty() ? room : pitch * (records + free);
+            Box frame = new Box(area.x(), area.y() + AIR, width + GAP, CELL + 2 * GAP);
+            Tint card = Tint.of(Ink.CARD);
+            drawing.add(
+                    new Shape.Plate(
+                            frame, RADIUS + GAP, card, Tint.of(ink), PEN, Shape.Dash.SOLID));
+            double x = frame.x() + GAP;
+            for (String text : cells) {
+                record(drawing, new Box(x, frame.y() + GAP, pitch - GAP, CELL), text);
+                x += pitch;
+            }
+            if (cells.isEmpty()) {
+                toScale(drawing, frame.inset(GAP));
+            } else {
+                for (int i = 0; i < free; i++) {
+                    freePlace(drawing, new Box(x + i * pitch, frame.y() + GAP, pitch - GAP, CELL));
+                }
+            }
+            clock(drawing, area.right() - CLOCK_RADIUS - CLOCK_PEN, area.centreY(), ground);
+        }
+
+        /// One bar for all records, as wide as their share of the batch.
+        private void toScale(DrawingBuilder drawing, Box all) {
+            double used = 0;
+            if (records > 0) {
+                double width = Math.max(GAP, Math.rint(all.width() * records / (records + free)));
+                String count = grouped(records);
+                boolean fits = drawing.width(count, TextStyle.STRONG) <= width - 2;
+                record(drawing, new Box(all.x(), all.y(), width, CELL), fits ? count : "");
+                used = width + GAP;
+            }
+            if (used < all.width()) {
+                Box rest = new Box(all.x() + used, all.y(), all.width() - used, CELL);
+                freePlace(drawing, rest);
+                if (free > 0 && drawing.width(text(), TextStyle.BODY) + AIR <= rest.width()) {
+                    drawing.labelCentred(
+                            rest.centreX(),
+                            rest.centreY(),
+                            text(),
+                            TextStyle.BODY,
+                            Tint.of(Ink.MUTED),
+                            Tint.of(Ink.CARD));
+                }
+            }
+        }
+
+        private static void freePlace(DrawingBuilder drawing, Box box) {
+            drawing.add(
+                    new Shape.Plate(
+                            box,
+                            RADIUS,
+                            Tint.of(Ink.CARD),
+                            Tint.of(Ink.FAINT),
+                            1,
+                            Shape.Dash.DASHED));
+        }
+
+        /// Paler than in a log, because nothing is stored yet.
+        private void record(DrawingBuilder drawing, Box box, String text) {
+            Tint fill = Tint.mix(ink, 0.2, Ink.CARD);
+            drawing.add(new Shape.Plate(box, RADIUS, fill, Tint.of(ink), 1, Shape.Dash.SOLID));
+            String shown = drawing.fit(text, box.width() - 2, TextStyle.STRONG);
+            if (!shown.isEmpty()) {
+                drawing.labelCentred(
+                        box.centreX(),
+                        box.centreY(),
+                        shown,
+                        TextStyle.STRONG,
+                        Tint.of(Ink.TEXT),
+                        fill);
+            }
+        }
+
+        private void clock(DrawingBuilder drawing, double x, double y, Tint ground) {
+            Tint track = Tint.mix(ink, 0.2, Ink.CARD);
+            drawing.add(new Shape.Ring(x, y, CLOCK_RADIUS, CLOCK_PEN, track, ground));
+            int pieces = (int) Math.ceil(left * CLOCK_PIECES);
+            List<Double> xs = new ArrayList<>();
+            List<Double> ys = new ArrayList<>();
+            for (int i = 0; i <= pieces && pieces > 0; i++) {
+                double angle = 2 * Math.PI * left * i / pieces;
+                xs.add(x + CLOCK_RADIUS * Math.sin(angle));
+                ys.add(y - CLOCK_RADIUS * Math.cos(angle));
+            }
+            if (pieces > 0) {
+                drawing.add(new Shape.Path(xs, ys, CLOCK_PEN, Tint.of(ink), Shape.Dash.SOLID));
+            }
+        }
+    }
+}

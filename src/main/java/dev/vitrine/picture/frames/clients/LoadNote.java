@@ -1,0 +1,73 @@
+package dev.vitrine.picture.frames.clients;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.picture.frames.parts.CardPart;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.projection.snapshot.RequestApi;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/// A bar for a producer's part of all bytes that the producers on the stage have sent.
+record LoadNote(NoteOnCard note, Ink ink) {
+    List<CardPart> parts() {
+        if (!note.isWanted(Sign.LOAD)) {
+            return List.of();
+        }
+        long all = note.content().left().stream().mapToLong(LoadNote::bytes).sum();
+        double share = (double) bytes(note.client()) / Math.max(1, all);
+        List<CardPart> lines =
+                new ArrayList<>(
+                        note.words(
+                                say("%s % of all bytes", Math.round(100 * share)),
+                                TextStyle.TITLE,
+                                Ink.TEXT));
+        lines.add(new Bar(share, ink));
+        return note.of(Sign.LOAD, ink, lines);
+    }
+
+    private static long bytes(ClientView client) {
+        return client.requestBytes().entrySet().stream()
+                .filter(each -> RequestApi.of(each.getKey()) == RequestApi.PRODUCE)
+                .mapToLong(Map.Entry::getValue)
+                .sum();
+    }
+
+    private record Bar(double share, Ink ink) implements CardPart {
+        private static final double HEIGHT = 14;
+        private static final double AIR = 3;
+        private static final double RADIUS = 2;
+
+        @Override
+        public double height() {
+            return HEIGHT + 2 * AIR;
+        }
+
+        @Override
+        public String text() {
+            return "";
+        }
+
+        @Override
+        public void draw(DrawingBuilder drawing, Box area, Tint ground) {
+            fill(drawing, area, 1, Tint.mix(ink, 0.18, Ink.CARD));
+            if (share > 0) {
+                fill(drawing, area, share, Tint.of(ink));
+            }
+        }
+
+        private static void fill(DrawingBuilder drawing, Box area, double part, Tint tint) {
+            Box box = new Box(area.x(), area.y() + AIR, Math.ceil(part * area.width()), HEIGHT);
+            drawing.add(new Shape.Plate(box, RADIUS, tint, null, 0, Shape.Dash.SOLID));
+        }
+    }
+}

@@ -1,0 +1,101 @@
+package dev.vitrine.picture.frames.clients;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.picture.frames.parts.CardNote;
+import dev.vitrine.picture.frames.parts.CardPart;
+import dev.vitrine.picture.scene.ClientColours;
+import dev.vitrine.picture.scene.Membership;
+import dev.vitrine.picture.scene.StageClient;
+import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageOptions;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.projection.snapshot.ClientRun;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Subject;
+
+import org.apache.kafka.clients.producer.ProducerConfig;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// The fixed name by which a coordinator knows a client: its `group.instance.id`, or its
+/// `transactional.id` with its producer epoch.
+///
+/// @param width of the tag
+record NameTag(DrawingBuilder drawing, StageContent content, StageClient client, double width) {
+    /// The tag, if the client has one.
+    List<CardPart> parts() {
+        ClientView view = client.view();
+        StageOptions options = content.options();
+        if (view == null) {
+            return List.of();
+        }
+        String id = transactionalId(view);
+        if (!id.isEmpty() && options.explains(Term.TRANSACTION)) {
+            return ofProducer(view, id);
+        }
+        String instance = new Membership(client).instanceId();
+        return instance.isEmpty() || !options.explains(Term.STATIC_MEMBER)
+                ? List.of()
+                : ofStaticMember(instance);
+    }
+
+    private List<CardPart> ofStaticMember(String instance) {
+        List<CardPart> lines = setting(Membership.INSTANCE_ID, instance);
+        if (content.options().refersTo(Sign.NAME_TAG, new Subject.OfClient(client.name()))) {
+            lines.addFirst(
+                    CardPart.Line.of(
+                            say("fixed name"), TextStyle.STRONG, ClientColours.ink(client)));
+        }
+        return tag(lines, false);
+    }
+
+    private static String transactionalId(ClientView view) {
+        return view.settings().getOrDefault(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "");
+    }
+
+    /// The epoch matters once there is a second producer with the same id.
+    private List<CardPart> ofProducer(ClientView view, String id) {
+        List<CardPart> lines = setting(ProducerConfig.TRANSACTIONAL_ID_CONFIG, id);
+        List<Integer> epochs =
+                content.left().stream()
+                        .filter(each -> transactionalId(each).equals(id))
+                        .map(each -> each.run().producerEpoch())
+                        .toList();
+        int epoch = view.run().producerEpoch();
+        if (epoch != ClientRun.UNKNOWN
+                && (epochs.size() > 1 || content.options().explains(Term.FENCED_PRODUCER))) {
+            String words = say("producer epoch %s", epoch);
+            lines.add(CardPart.Line.of(words, TextStyle.STRONG, Ink.TEXT));
+        }
+        boolean isOutdated =
+                epoch != ClientRun.UNKNOWN && epochs.stream().anyMatch(each -> each > epoch);
+        return tag(lines, isOutdated);
+    }
+
+    /// In one line if it fits.
+    private List<CardPart> setting(String name, String value) {
+        CardPart.Span first = new CardPart.Span(name, TextStyle.BODY, Ink.MUTED);
+        CardPart.Span second = new CardPart.Span(value, TextStyle.STRONG, Ink.TEXT);
+        CardPart.Line both = new CardPart.Line(List.of(first, second));
+        return new ArrayList<>(
+                both.width(drawing) <= CardNote.inner(width)
+                        ? List.of(both)
+                        : List.of(
+                                new CardPart.Line(List.of(first)),
+                                new CardPart.Line(List.of(second))));
+    }
+
+    private List<CardPart> tag(List<CardPart> lines, boolean isOutdated) {
+        Ink ink = isOutdated ? Ink.WARNING_TEXT : ClientColours.ink(client);
+        Subject subject = new Subject.OfClient(client.name());
+        SignMeaning meaning = SignMeaning.of(Sign.NAME_TAG, ink, subject);
+        return List.of(new CardNote("name-tag-" + client.name(), lines, isOutdated, meaning));
+    }
+}

@@ -1,0 +1,266 @@
+package dev.vitrine.picture.frames.clients;
+
+import static dev.vitrine.picture.shapes.NumberFormats.grouped;
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.config.QuotaKey;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.picture.frames.parts.CardPart;
+import dev.vitrine.picture.frames.parts.ClientDetail;
+import dev.vitrine.picture.scene.BatchSigns;
+import dev.vitrine.picture.scene.ClientColours;
+import dev.vitrine.picture.scene.Durations;
+import dev.vitrine.picture.scene.RecordNoun;
+import dev.vitrine.picture.scene.StageClient;
+import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageOptions;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.projection.snapshot.Delivery;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Snapshot.Produced;
+import dev.vitrine.workload.BatchSettings;
+
+import org.apache.kafka.clients.producer.ProducerConfig;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/// Says what a producer does, and what became of its records.
+///
+/// @param width of the lines
+record ProducerSummary(
+        DrawingBuilder drawing, StageContent content, ClientView producer, double width) {
+    private static final double AIR = 5;
+
+    /// About how long a record and its answer travel on the screen.
+    private static final double ON_THEIR_WAY_S = 2;
+
+    /// @param showsBatch whether a note shows the records that linger
+    List<CardPart> parts(ClientDetail detail, boolean showsBatch) {
+        StageOptions options = content.options();
+        Produced results = Objects.requireNonNullElse(producer.produced(), Produced.NOTHING);
+        List<CardPart> parts = new ArrayList<>();
+        if (!options.showsInternals()) {
+            if (producer.isHere()
+                    && producer.inApp()
+                    && detail == ClientDetail.FULL
+                    && !hasNameTag()) {
+                parts.addAll(
+                        isNumberingTheSubject()
+                                ? lines(numbering(), TextStyle.STRONG, Ink.TEXT)
+                                : does(options)
+                                        .map(words -> lines(words, TextStyle.BODY, Ink.MUTED))
+                                        .orElse(List.of()));
+            }
+            parts.addAll(batchSettings(detail));
+            parts.addAll(detail == ClientDetail.LOW ? List.of() : inWords(results, showsBatch));
+        } else if (producer.inApp()) {
+            parts.addAll(batchSettings(detail));
+            parts.add(inOneLine(results));
+        }
+
+        return parts;
+    }
+
+    private List<CardPart> batchSettings(ClientDetail detail) {
+        BatchSigns signs = new BatchSigns(content);
+        boolean hasRoom = detail == ClientDetail.FULL || signs.areTheSubject();
+        if (!producer.inApp() || !producer.isHere() || !hasRoom || !signs.showsSettings()) {
+            return List.of();
+        }
+        List<String> texts = new BatchSettings(producer.settings()).texts();
+        if (content.options().showsInternals()) {
+            return texts.stream()
+                    .<CardPart>map(each -> CardPart.Line.of(each, TextStyle.SMALL, Ink.MUTED))
+                    .toList();
+        }
+        NoteOnCard note = new NoteOnCard(drawing, content, producer, width);
+        Ink ink = ClientColours.ink(StageClient.producer(producer));
+        // A line breaks only between two settings.
+        String all = String.join(", ", texts);
+        return texts.isEmpty() ? List.of() : note.of(Sign.BATCH_SETTINGS, ink, all);
+    }
+
+    /// The records that it sends in a second; 0 if it sends on request.
+    double rate() {
+        String number = rateNumber();
+        return number.matches("\\d{1,9}(\\.\\d{1,20})?") ? Double.parseDouble(number) : 0;
+    }
+
+    private String rateNumber() {
+        return producer.settings().getOrDefault("rate", "").split(" ", -1)[0];
+    }
+
+    /// Whether all producers have `acks=all`, so that idempotence is what tells them apart.
+    private boolean isNumberingTheSubject() {
+        List<ClientView> all =
+                content.snapshot().clients().stream()
+                        .filter(each -> each.settings().containsKey("acks"))
+                        .toList();
+        return content.options().explains(Term.IDEMPOTENCE)
+                && content.chapterWants(Sign.BATCH, Sign.TWICE, Sign.SENT_AGAIN, Sign.OVERTAKEN)
+                && producer.inApp()
+                && all.stream().allMatch(each -> "all".equals(each.settings().get("acks")))
+                && all.stream().map(ProducerSummary::isIdempotent).distinct().count() > 1;
+    }
+
+    private static boolean isIdempotent(ClientView client) {
+        return !"off".equals(client.settings().get("idempotence"));
+    }
+
+    private String numbering() {
+        return isIdempotent(producer)
+                ? say("idempotence on: numbers its records")
+                : say("idempotence off: sends no numbers");
+    }
+
+    /// The tag takes the place of the line on acks, which are always `all` in a transaction.
+    private boolean hasNameTag() {
+        return producer.settings().containsKey(ProducerConfig.TRANSACTIONAL_ID_CONFIG)
+                && content.options().explains(Term.TRANSACTION);
+    }
+
+    private List<CardPart> inWords(Produced results, boolean showsBatch) {
+        List<CardPart> parts = new ArrayList<>();
+        if (results.sent() == 0) {
+            return parts;
+        }
+        parts.add(new CardPart.Space(AIR));
+        long lingering = producer.delivery().batching().lingeringRecords();
+        // Beside the batch, its records must not count as sent.
+        String sent = say("%s sent", grouped(results.sent() - (showsBatch ? lingering : 0)));
+        // With acks=0 no broker says what it stored.
+        String known =
+                producer.asksForNoAnswer()
+                        ? (results.failed() == 0 ? say("%s, no error", sent) : sent)
+                        : sent + ", " + say("%s stored", grouped(results.acknowledged()));
+        parts.addAll(lines(known, TextStyle.BODY, producer.isHere() ? Ink.TEXT : Ink.MUTED));
+        // By default a record lingers for a few milliseconds, and the words would only blink.
+        boolean isOfNote =
+                content.options().explains(Term.BATCH)
+                        || producer.settings().containsKey(BatchSettings.LINGER);
+        if (lingering > 0 && !showsBatch && isOfNote) {
+            String words =
+                    content.options().explains(Term.BATCH)
+                            ? say("%s still in its batch", grouped(lingering))
+                            : say("%s about to leave", grouped(lingering));
+            parts.addAll(lines(words, TextStyle.STRONG, Ink.TEXT));
+        }
+        if (results.pending() <= lingering && showsBatch && rate() > 0) {
+            // The next line comes and goes with each batch.
+            parts.add(new CardPart.Space(CardPart.Line.HEIGHT));
+        } else if (results.pending() > lingering + usuallyOnTheirWay()) {
+            String count = grouped(results.pending() - lingering);
+            parts.addAll(lines(pending(count), TextStyle.STRONG, Ink.WARNING_TEXT));
+        }
+        if (results.failed() > 0) {
+            String failed = say("%s failed", grouped(results.failed()));
+            parts.addAll(lines(failed, TextStyle.STRONG, Ink.DANGER_TEXT));
+        }
+        return parts;
+    }
+
+    /// A producer with a rate always waits for some answers. A line for them would blink.
+    private double usuallyOnTheirWay() {
+        return content.isStill() ? 0 : Math.ceil(rate() * ON_THEIR_WAY_S);
+    }
+
+    private String pending(String count) {
+        if (isRefused()) {
+            return say("%s refused, trying again", count);
+        }
+        boolean isThrottled =
+                !content.snapshot()
+                        .throttling()
+                        .pauses(producer.name(), QuotaKey.PRODUCER_BYTE_RATE)
+                        .isEmpty();
+        return isThrottled
+                ? say("%s still waiting", count)
+                : say("%s waiting for an answer", count);
+    }
+
+    /// Whether each broker that it sends to has answered that too few replicas are in sync.
+    private boolean isRefused() {
+        List<Delivery.Attempt> attempts =
+                producer.delivery().attempts().stream()
+                        .filter(each -> !each.result().isBroken())
+                        .toList();
+        return producer.isHere()
+                && !attempts.isEmpty()
+                && attempts.stream()
+                        .allMatch(each -> each.error().startsWith("NOT_ENOUGH_REPLICAS"));
+    }
+
+    /// At a high rate records are pending in one frame and not in the next. One line for all
+    /// results keeps the card at its height.
+    private CardPart inOneLine(Produced results) {
+        boolean hasFailed = results.failed() > 0;
+        String done =
+                say(
+                        producer.asksForNoAnswer() ? "%s sent" : "%s stored",
+                        grouped(results.acknowledged()));
+        String rest =
+                hasFailed
+                        ? say("%s failed", grouped(results.failed()))
+                        : say("%s waiting", grouped(results.pending()));
+        Ink ink = hasFailed ? Ink.DANGER_TEXT : Ink.MUTED;
+        CardPart.Line both =
+                new CardPart.Line(
+                        List.of(
+                                new CardPart.Span(done + " ·", TextStyle.SMALL, Ink.MUTED),
+                                new CardPart.Span(rest, TextStyle.SMALL, ink)));
+        return both.width(drawing) <= width
+                ? both
+                : CardPart.Line.of(hasFailed ? rest : done, TextStyle.SMALL, ink);
+    }
+
+    private List<CardPart> lines(String text, TextStyle style, Ink ink) {
+        return CardPart.Line.wrapped(drawing, text, style, ink, width);
+    }
+
+    /// Which answers it waits for, where the step speaks of that or not all producers wait for all.
+    /// Otherwise how much it sends.
+    private Optional<String> does(StageOptions options) {
+        String acks = producer.settings().getOrDefault("acks", "");
+        boolean isUsual =
+                content.left().stream().allMatch(each -> "all".equals(each.settings().get("acks")));
+        if (options.explains(Term.ACKS)
+                && !acks.isEmpty()
+                && (!isUsual
+                        || ((content.wantsSetting("acks") || content.outlook().speaksOfAcks())
+                                && !new BatchSigns(content).areTheSubject()))) {
+            return Optional.of(
+                    say(
+                            switch (acks) {
+                                case "0" -> "waits for no answer (acks=0)";
+                                case "1" -> "waits for the leader only (acks=1)";
+                                default ->
+                                        options.explains(Term.ISR)
+                                                ? "waits for every in-sync copy (acks=all)"
+                                                : "waits for every copy (acks=all)";
+                            }));
+        }
+        String number = rateNumber();
+        if (number.isEmpty()) {
+            return content.isFocused()
+                    ? Optional.empty()
+                    : Optional.of(say("sends %s", RecordNoun.of(producer.topic(), 2)));
+        }
+        if (rate() > 0 && rate() < 1) {
+            return Optional.of(
+                    say(
+                            "one %s every %s",
+                            RecordNoun.of(producer.topic(), 1),
+                            Durations.of(Math.round(1_000 / rate()))));
+        }
+        return Optional.of(
+                say(
+                        "%s %s a second",
+                        number, RecordNoun.of(producer.topic(), number.equals("1") ? 1 : 2)));
+    }
+}

@@ -1,0 +1,151 @@
+package dev.vitrine.picture.frames.clients;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.picture.frames.parts.CardNote;
+import dev.vitrine.picture.frames.parts.CardPart;
+import dev.vitrine.picture.scene.ClientColours;
+import dev.vitrine.picture.scene.ReceivedRecords;
+import dev.vitrine.picture.scene.RecordContents;
+import dev.vitrine.picture.scene.StageClient;
+import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageOptions;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Snapshot.Consumed;
+import dev.vitrine.projection.snapshot.Snapshot.Produced;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.workload.ReceivedRecord;
+import dev.vitrine.workload.ledger.RecordFate;
+import dev.vitrine.workload.ledger.RecordId;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+
+/// Shows on a consumer's card that it got records in another order than their producer sent them.
+/// It shows both orders side by side, and says whether the records of each key kept theirs.
+///
+/// @param width of the note
+record ReadingOrder(
+        DrawingBuilder drawing,
+        StageContent content,
+        RecordContents contents,
+        StageClient consumer,
+        double width) {
+    /// With more records there is no note.
+    private static final int RECORDS_MAX = 20;
+
+    /// Of more records the note shows a part.
+    private static final int ROWS_MAX = 8;
+
+    /// The note, or nothing if the order is the same or unknown.
+    List<CardPart> parts(ReceivedRecords source) {
+        ClientView view = consumer.view();
+        Consumed consumed = view == null ? null : view.consumed();
+        StageOptions options = content.options();
+        if (consumed == null
+                || !consumer.isHere()
+                || consumed.consumed() > RECORDS_MAX
+                || consumed.duplicates() > 0
+                || options.showsInternals()
+                || !options.explains(Term.KEY)
+                || !options.explains(Term.PARTITION)) {
+            return List.of();
+        }
+        List<RecordFate> sent = sent();
+        List<ReceivedRecord> received =
+                source.newest(consumer.name(), consumed.consumed(), RECORDS_MAX);
+        List<RecordFate> read = new ArrayList<>();
+        for (ReceivedRecord record : received) {
+            List<RecordFate> same =
+                    sent.stream()
+                            .filter(fate -> fate.offset() == record.offset())
+                            .filter(fate -> record.key().equals(fate.key()))
+                            .toList();
+            if (same.size() != 1) {
+                return List.of();
+            }
+            read.add(same.getFirst());
+        }
+        return isInOrder(read) ? List.of() : List.of(note(read));
+    }
+
+    /// The records of the only producer that writes what the consumer reads.
+    private List<RecordFate> sent() {
+        List<ClientView> producers =
+                content.left().stream()
+                        .filter(each -> consumer.topics().contains(each.topic()))
+                        .toList();
+        Produced results = producers.size() == 1 ? producers.getFirst().produced() : null;
+        List<RecordFate> sent = new ArrayList<>();
+        for (long n = 1; results != null && n <= Math.min(results.sent(), RECORDS_MAX); n++) {
+            RecordFate fate = contents.fate(new RecordId(producers.getFirst().name(), n));
+            if (fate != null) {
+                sent.add(fate);
+            }
+        }
+        return sent;
+    }
+
+    private static boolean isInOrder(List<RecordFate> read) {
+        return read.equals(asSent(read));
+    }
+
+    private static List<RecordFate> asSent(List<RecordFate> read) {
+        return read.stream().sorted(Comparator.comparing(RecordFate::id)).toList();
+    }
+
+    private static List<RecordFate> withKeyOf(RecordFate one, List<RecordFate> all) {
+        return all.stream().filter(each -> Objects.equals(each.key(), one.key())).toList();
+    }
+
+    private static boolean keepsKeysInOrder(List<RecordFate> read) {
+        return read.stream().allMatch(each -> isInOrder(withKeyOf(each, read)));
+    }
+
+    /// Records that were read in a row, and that show what is true of all.
+    private static List<RecordFate> shown(List<RecordFate> read) {
+        for (int to = read.size(); to >= ROWS_MAX; to--) {
+            List<RecordFate> part = read.subList(to - ROWS_MAX, to);
+            if (!isInOrder(part) && keepsKeysInOrder(part) == keepsKeysInOrder(read)) {
+                return part;
+            }
+        }
+        return read.subList(Math.max(0, read.size() - ROWS_MAX), read.size());
+    }
+
+    private CardNote note(List<RecordFate> read) {
+        List<RecordFate> shown = shown(read);
+        List<OrderColumns.Entry> entries = new ArrayList<>();
+        for (RecordFate fate : asSent(shown)) {
+            List<RecordFate> same = asSent(withKeyOf(fate, read));
+            String key = Objects.requireNonNullElse(fate.key(), "");
+            entries.add(
+                    new OrderColumns.Entry(
+                            key,
+                            same.size() == 1 ? "" : " " + (same.indexOf(fate) + 1),
+                            content.hue(new TopicPartition(fate.topic(), fate.partition())),
+                            shown.indexOf(fate)));
+        }
+        boolean isKept = keepsKeysInOrder(read);
+        List<CardPart> lines = new ArrayList<>(List.of(new OrderColumns(entries)));
+        lines.addAll(
+                CardPart.Line.wrapped(
+                        drawing,
+                        isKept ? say("each key in order") : say("a key is out of order"),
+                        TextStyle.STRONG,
+                        isKept ? Ink.GOOD_TEXT : Ink.WARNING_TEXT,
+                        CardNote.inner(width)));
+        Subject subject = new Subject.OfClient(consumer.name());
+        SignMeaning meaning = SignMeaning.of(Sign.ORDER, ClientColours.ink(consumer), subject);
+        return new CardNote("order-" + consumer.name(), lines, false, meaning);
+    }
+}

@@ -1,0 +1,31 @@
+package dev.vitrine.picture.frames.clients;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.picture.frames.parts.CardPart;
+import dev.vitrine.picture.scene.Membership;
+import dev.vitrine.picture.scene.StageClient;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.projection.snapshot.GroupHistory.MemberPast;
+
+import java.util.List;
+
+/// Says that a static member has got the place of an earlier one with its name, until the group
+/// next rebalances.
+record ReturnNote(NoteOnCard note, StageClient consumer) {
+    List<CardPart> parts() {
+        MemberPast former =
+                note.isWanted(Sign.SAME_PLACE) ? new Membership(consumer).replaced() : null;
+        if (former == null || !consumer.isHere()) {
+            return List.of();
+        }
+        String words =
+                former.clientId().equals(consumer.name())
+                        ? say("is back in its place, without a rebalance")
+                        : say(
+                                "same name: it took the place of %s",
+                                note.content().nameOf(former.name()));
+        return note.of(Sign.SAME_PLACE, Ink.GOOD_TEXT, words);
+    }
+}

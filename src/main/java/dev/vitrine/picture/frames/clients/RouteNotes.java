@@ -1,0 +1,136 @@
+package dev.vitrine.picture.frames.clients;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.picture.frames.parts.CardNote;
+import dev.vitrine.picture.frames.parts.CardPart;
+import dev.vitrine.picture.scene.Addresses;
+import dev.vitrine.picture.scene.PartitionUse;
+import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.projection.snapshot.ClientMetadata.Leader;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Snapshot.NodeView;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Subject;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// The notes on a client's card that say where it goes: the addresses and the topic of a producer,
+/// and the rack and the replica of a consumer. Each is empty if there is nothing to note.
+///
+/// @param width of a note
+record RouteNotes(DrawingBuilder drawing, StageContent content, ClientView client, double width) {
+    private static final String CLIENT_RACK = "client.rack";
+
+    /// The most partitions in a note.
+    private static final int LEADERS_MAX = 4;
+
+    List<CardPart> ofProducer() {
+        if (content.options().refersTo(Sign.TOPIC_NAME, subject())) {
+            return topic();
+        }
+        Addresses addresses = new Addresses(content, client);
+        return addresses.bootstrap().map(first -> addresses(addresses, first)).orElse(List.of());
+    }
+
+    private List<CardPart> topic() {
+        boolean exists = content.snapshot().topic(client.topic()) != null;
+        List<CardPart> lines = plain(say("sends to the topic"));
+        lines.addAll(lines(client.topic(), TextStyle.NAME, Ink.TEXT));
+        if (!exists) {
+            lines.addAll(lines(say("no such topic"), TextStyle.STRONG, Ink.DANGER_TEXT));
+        }
+        return note(Sign.TOPIC_NAME, exists ? Ink.ACCENT : Ink.DANGER_TEXT, lines);
+    }
+
+    private List<CardPart> addresses(Addresses addresses, NodeView first) {
+        List<String> texts =
+                List.of(
+                        say("first address: broker %s", first.id()),
+                        say("first: broker %s", first.id()));
+        List<CardPart> lines = new ArrayList<>();
+        lines.add(CardPart.Line.firstThatFits(drawing, texts, Ink.TEXT, CardNote.inner(width)));
+        List<CardPart> learnt = new ArrayList<>();
+        for (NodeView broker : content.brokers()) {
+            if (!addresses.unreachable(broker.id()).isEmpty()) {
+                String text = say("broker %s: wrong address", broker.id());
+                learnt.addAll(lines(text, TextStyle.STRONG, Ink.DANGER_TEXT));
+            }
+        }
+        if (learnt.isEmpty() && addresses.leaders().size() <= LEADERS_MAX) {
+            for (Leader leader : addresses.leaders()) {
+                String text = leader.id() + " → " + say("broker %s", leader.node());
+                learnt.addAll(lines(text, TextStyle.STRONG, Ink.hueText(content.hue(leader.id()))));
+            }
+        }
+        if (!learnt.isEmpty()) {
+            boolean hasTerm = content.options().explains(Term.METADATA);
+            lines.addAll(plain(hasTerm ? say("its metadata:") : say("learnt there:")));
+            lines.addAll(learnt);
+        }
+        return note(Sign.ADDRESSES, Ink.ACCENT, lines);
+    }
+
+    /// For a consumer of one partition, in a cluster with racks.
+    List<CardPart> ofConsumer() {
+        List<PartitionView> read =
+                content.partitions().stream()
+                        .filter(each -> client.topics().contains(each.id().topic()))
+                        .toList();
+        boolean isShown =
+                !content.options().showsInternals()
+                        && content.options().explains(Term.RACK)
+                        && client.isHere()
+                        && read.size() == 1
+                        && (client.settings().containsKey(CLIENT_RACK)
+                                || content.options().refersTo(Sign.READS_FROM, subject()));
+        return isShown ? source(read.getFirst()) : List.of();
+    }
+
+    private List<CardPart> source(PartitionView partition) {
+        String rack = client.settings().getOrDefault(CLIENT_RACK, "");
+        List<CardPart> lines =
+                lines(
+                        rack.isEmpty() ? say("names no rack") : say("names its rack: %s", rack),
+                        TextStyle.STRONG,
+                        Ink.TEXT);
+        NodeView from =
+                content.snapshot().node(PartitionUse.source(content, client, partition.id()));
+        boolean isNear = from != null && !rack.isEmpty() && from.rack().equals(rack);
+        Ink ink = isNear ? Ink.GOOD_TEXT : Ink.ACCENT;
+        if (from != null) {
+            lines.addAll(lines(say("reads from broker %s", from.id()), TextStyle.NAME, ink));
+            if (isNear) {
+                lines.addAll(plain(say("the replica in its rack")));
+            } else if (from.id() == partition.leader()) {
+                lines.addAll(plain(say("the leader")));
+            }
+        }
+        return note(Sign.READS_FROM, ink, lines);
+    }
+
+    private List<CardPart> plain(String text) {
+        return lines(text, TextStyle.BODY, Ink.TEXT);
+    }
+
+    private List<CardPart> lines(String text, TextStyle style, Ink ink) {
+        return new ArrayList<>(
+                CardPart.Line.wrapped(drawing, text, style, ink, CardNote.inner(width)));
+    }
+
+    private List<CardPart> note(Sign sign, Ink ink, List<CardPart> lines) {
+        SignMeaning meaning = SignMeaning.of(sign, ink, subject());
+        return List.of(new CardNote(sign.word() + "-" + client.name(), lines, false, meaning));
+    }
+
+    private Subject subject() {
+        return new Subject.OfClient(client.name());
+    }
+}

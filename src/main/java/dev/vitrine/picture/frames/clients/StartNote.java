@@ -1,0 +1,104 @@
+package dev.vitrine.picture.frames.clients;
+
+import static dev.vitrine.text.Texts.english;
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Action;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.picture.frames.parts.CardNote;
+import dev.vitrine.picture.frames.parts.CardPart;
+import dev.vitrine.picture.frames.parts.ClientDetail;
+import dev.vitrine.picture.scene.ClientColours;
+import dev.vitrine.picture.scene.StageClient;
+import dev.vitrine.picture.scene.StageOptions;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.projection.snapshot.RequestApi;
+import dev.vitrine.projection.snapshot.Snapshot.GroupView;
+import dev.vitrine.workload.ShownConsumer;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/// Says what a consumer's `auto.offset.reset` is, and whether it decided where the consumer began.
+/// A consumer asks a broker for the ends of a log only when it has no valid committed offset.
+record StartNote(NoteOnCard note, StageClient consumer) {
+    private static final String OUT_OF_RANGE = "OFFSET_OUT_OF_RANGE";
+
+    private static final Map<String, String> PLACES =
+            Map.of(
+                    "earliest", english("it began at the oldest record"),
+                    "latest", english("it began at the end"),
+                    "none", english("it stopped with an error"));
+
+    List<CardPart> parts(ClientDetail detail) {
+        if (!note.isWanted(Sign.START)
+                || !note.content().options().explains(Term.AUTO_OFFSET_RESET)) {
+            return List.of();
+        }
+        String reset = new ShownConsumer(note.client().settings()).reset();
+
+        boolean hasFailed =
+                note.client().errors().containsKey(OUT_OF_RANGE)
+                        && !note.client().exception().isEmpty();
+        if (!consumer.isHere() && !hasFailed && startsAgain()) {
+            return List.of();
+        }
+        Ink ink = hasFailed ? Ink.DANGER_TEXT : ClientColours.ink(consumer);
+        CardPart.Span name = new CardPart.Span(ShownConsumer.RESET, TextStyle.BODY, Ink.TEXT);
+        CardPart.Span value = new CardPart.Span(reset, TextStyle.NAME, ink);
+        CardPart.Line both = new CardPart.Line(List.of(name, value));
+        List<CardPart> lines = new ArrayList<>();
+        if (both.width(note.drawing()) <= CardNote.inner(note.width())) {
+            lines.add(both);
+        } else {
+            lines.add(new CardPart.Line(List.of(name)));
+            lines.add(new CardPart.Line(List.of(value)));
+        }
+        String outcome = outcome(PLACES.get(reset), detail == ClientDetail.FULL);
+        if (!outcome.isEmpty() && detail.compareTo(ClientDetail.LOW) < 0) {
+            lines.addAll(note.words(outcome, TextStyle.STRONG, Ink.TEXT));
+        }
+        return note.of(Sign.START, ink, lines);
+    }
+
+    /// Whether the step is about to start it again. The text is then about the next start.
+    private boolean startsAgain() {
+        StageOptions options = note.content().options();
+        return options.references().stream()
+                        .noneMatch(each -> each.sign() == Sign.START && !each.isResult())
+                && options.actions().stream()
+                        .anyMatch(action ->
+                                action instanceof Action.StartConsumer(var plan)
+                                        && plan.name().equals(consumer.name()));
+    }
+
+    /// @param place null for a value that is not known here
+    /// @return empty until the consumer has begun
+    private String outcome(@Nullable String place, boolean withReason) {
+        GroupView group = consumer.group();
+        if (place == null || group == null) {
+            return "";
+        }
+        if (note.client().errors().containsKey(OUT_OF_RANGE)) {
+            return withReason
+                    ? say("the record at its offset was gone, so %s", say(place))
+                    : say(place);
+        }
+        if (hasSent(RequestApi.LIST_OFFSETS)) {
+            return group.lags().size() > 1
+                    ? say("where nothing was committed yet, %s", say(place))
+                    : say("at its start nothing was committed, so %s", say(place));
+        }
+        return hasSent(RequestApi.FETCH) ? say("not used: it went on at its committed offset") : "";
+    }
+
+    private boolean hasSent(RequestApi api) {
+        return note.client().requests().keySet().stream()
+                .anyMatch(each -> RequestApi.of(each) == api);
+    }
+}

@@ -1,0 +1,86 @@
+package dev.vitrine.picture.frames.clients;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.picture.frames.parts.CardBadge;
+import dev.vitrine.picture.frames.parts.CardNote;
+import dev.vitrine.picture.frames.parts.CardPart;
+import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.projection.snapshot.TransactionView;
+
+import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.producer.ProducerConfig;
+import org.apache.kafka.common.IsolationLevel;
+
+import java.util.List;
+
+/// What the card of a client says about transactions: a producer the state of its last one, and a
+/// consumer which records it reads.
+///
+/// @param width of the words
+record TransactionWords(
+        DrawingBuilder drawing, StageContent content, ClientView client, double width) {
+    /// Nothing for a producer that a newer one has replaced: the transactions are no longer its
+    /// own.
+    List<CardPart> ofProducer() {
+        String id = client.settings().get(ProducerConfig.TRANSACTIONAL_ID_CONFIG);
+        for (TransactionView each : content.snapshot().transactions()) {
+            if (each.transactionalId().equals(id)
+                    && each.producerEpoch() == client.run().producerEpoch()
+                    && content.options().explains(Term.TRANSACTION)) {
+                return switch (each.state()) {
+                    case EMPTY -> List.of();
+                    case ONGOING -> pill(say("open transaction"), say("open"), Ink.ACCENT);
+                    case PREPARE_COMMIT, COMPLETE_COMMIT ->
+                            pill(say("has committed"), say("committed"), Ink.GOOD_TEXT);
+                    case PREPARE_ABORT, COMPLETE_ABORT ->
+                            pill(say("transaction aborted"), say("aborted"), Ink.MUTED);
+                };
+            }
+        }
+        return List.of();
+    }
+
+    private List<CardPart> pill(String whole, String brief, Ink ink) {
+        String text = drawing.pillWidth(whole) <= width ? whole : brief;
+        SignMeaning meaning =
+                SignMeaning.of(Sign.TRANSACTION, ink, new Subject.OfClient(client.name()));
+        return List.of(
+                new CardPart.Pill(
+                        CardBadge.pill("transaction-" + client.name(), text, true, meaning)));
+    }
+
+    /// For a consumer that was told which to read, and while the step is about that.
+    List<CardPart> ofConsumer(Ink ink) {
+        String level = client.settings().get(ConsumerConfig.ISOLATION_LEVEL_CONFIG);
+        boolean isDefaultWanted =
+                client.inApp()
+                        && (content.implies(Sign.ISOLATION)
+                                || content.options()
+                                        .refersTo(
+                                                Sign.ISOLATION,
+                                                new Subject.OfClient(client.name())));
+        if ((level == null && !isDefaultWanted)
+                || !content.options().explains(Term.READ_COMMITTED)) {
+            return List.of();
+        }
+        String text =
+                IsolationLevel.READ_COMMITTED.toString().equals(level)
+                        ? say("reads only committed")
+                        : say("reads everything");
+        List<CardPart> lines =
+                CardPart.Line.wrapped(
+                        drawing, text, TextStyle.STRONG, Ink.TEXT, CardNote.inner(width));
+        SignMeaning meaning =
+                SignMeaning.of(Sign.ISOLATION, ink, new Subject.OfClient(client.name()));
+        return List.of(new CardNote("isolation-" + client.name(), lines, false, meaning));
+    }
+}

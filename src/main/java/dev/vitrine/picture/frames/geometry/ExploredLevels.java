@@ -1,0 +1,34 @@
+package dev.vitrine.picture.frames.geometry;
+
+import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.ZoomLevel;
+
+/// What the picture of one partition shows while the user explores: named records and the signs of
+/// the lessons, where they have room.
+public final class ExploredLevels {
+    /// The lowest rows and the narrowest cards with named cells.
+    static final double NAMES_PITCH_MIN = 17;
+
+    static final double NAMES_WIDTH_MIN = 360;
+
+    private static final double SIGNS_PITCH_MIN = 30;
+    private static final double SIGNS_WIDTH_MIN = 560;
+
+    private ExploredLevels() {}
+
+    /// Whether the cells at [ZoomLevel#LANES] have names.
+    static boolean hasNames(StageContent content, StageGeometry geometry) {
+        return content.isExplored()
+                && geometry.level() == ZoomLevel.LANES
+                && geometry.pitch() >= NAMES_PITCH_MIN
+                && geometry.cards().getFirst().width() >= NAMES_WIDTH_MIN;
+    }
+
+    /// Whether the rows have room for the signs of replication.
+    public static boolean hasSigns(StageContent content, StageGeometry geometry) {
+        return content.isExplored()
+                && geometry.pitch() >= SIGNS_PITCH_MIN
+                && geometry.cards().getFirst().width() >= SIGNS_WIDTH_MIN
+                && (geometry.level() == ZoomLevel.RECORDS || hasNames(content, geometry));
+    }
+}

@@ -1,0 +1,301 @@
+package dev.vitrine.picture.frames.geometry;
+
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.picture.logs.CellLabel;
+import dev.vitrine.picture.logs.Detail;
+import dev.vitrine.picture.logs.MarkNames;
+import dev.vitrine.picture.logs.OffsetWindow;
+import dev.vitrine.picture.logs.SegmentBoxes;
+import dev.vitrine.picture.logs.Truncation;
+import dev.vitrine.picture.scene.ReaderRoom;
+import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.ZoomLevel;
+import dev.vitrine.picture.shapes.NumberFormats;
+import dev.vitrine.picture.shapes.TextMeasure;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Snapshot.Produced;
+
+import java.util.List;
+import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
+
+/// The measures of a row at [ZoomLevel#RECORDS], the same on all cards. From top to bottom a row
+/// has a title, the cells, their offsets, in some lessons their epochs, and the marks of the
+/// readers.
+///
+/// @param title height of the title; 0 when the header of the card has it
+/// @param caption height of the segments' captions below the title; 0 when no segments are drawn
+/// @param cells the number of cells
+/// @param pitch from one cell to the next
+public record RecordMeasures(
+        double title, double caption, double cellHeight, int cells, double pitch) {
+    public static final double PADDING = 15;
+
+    /// Between two cells. The line of the high watermark fits in.
+    static final double GAP = Detail.NAMED.gap();
+
+    /// Up to this number all records of a log are drawn.
+    static final int RECORDS = 20;
+
+    /// With fewer wide cells the logs are drawn with narrow ones.
+    static final int CELLS_MIN = 10;
+
+    /// From the cells to their offsets.
+    public static final double READ = 7;
+
+    public static final double OFFSETS = 12;
+    public static final double MARK = MarkNames.LINE;
+    private static final double TITLE = 18;
+    private static final double FOOT = 4;
+    static final double CELL_MIN = 17;
+    public static final double TIMES = 18;
+    static final double CELL_MAX = ReaderRoom.CELL_MAX;
+
+    /// In lessons cells grow with the room, up to this height.
+    static final double LARGE_MAX = 56;
+
+    /// What a row may have beyond its largest cells: for a larger title, and free room below.
+    static final double AIR_MAX = 24;
+
+    private static final double LARGE_PITCH_MAX = 80 + GAP;
+
+    /// A cell is at most this much higher than its pitch.
+    private static final double SLIMMEST = 1.1;
+
+    private static final double LARGE_TITLE = 28;
+
+    /// With this much room for the cells the title takes some of it.
+    private static final double LARGE_TITLE_FROM = 48;
+
+    /// A row of a lesson has one of these numbers of places, so that cells seldom change their
+    /// width.
+    private static final List<Integer> PLACES = List.of(8, 11, 13, 16, 19);
+
+    /// From this pitch on short names fit, so cells may get a little narrower for a free place.
+    private static final double NAMES_FIT = 30;
+
+    /// The places after the last record for words about replicas.
+    private static final int FREE_FOR_WORDS = 3;
+
+    /// Up to this number of records the cells keep their width. Then they get narrower, record by
+    /// record, so that most names still fit.
+    private static final int FEW_RECORDS = 15;
+
+    /// The places in a log that a producer with a rate fills. It scrolls, and its cells keep their
+    /// size.
+    private static final int ENDLESS_PLACES = 13;
+
+    private static final double PITCH_MAX = 48;
+    private static final double PITCH_MIN = Detail.NAMED.pitchMin();
+    private static final double OFFSET_AIR = 4;
+
+    /// The height of a row without its cells.
+    public static double around(StageContent content) {
+        ReaderRoom room = content.readerRoom();
+        double readers = room.above(content) + room.below(content);
+        return title(content) + belowCells(content) + readers + FOOT;
+    }
+
+    /// From the cells to the marks of the readers. The epochs take the first line.
+    public static double belowCells(StageContent content) {
+        return READ
+                + OFFSETS
+                + (content.willColourEpochs() && hasCopies(content) ? MARK : 0)
+                + timesHeight(content);
+    }
+
+    /// The height of the line with the times of the records; 0 unless a text refers to them.
+    static double timesHeight(StageContent content) {
+        return content.chapterNames(Sign.TIMES) ? TIMES : 0;
+    }
+
+    private static double title(StageContent content) {
+        return content.isNamedInHeader() ? 0 : TITLE;
+    }
+
+    public static RecordMeasures of(
+            TextMeasure measure, StageContent content, StageGeometry geometry) {
+        double room = Math.floor(geometry.pitch() - around(content));
+        double caption = room - caption(content) >= CELL_MAX ? caption(content) : 0;
+        room -= caption;
+        double width = width(geometry) - (caption > 0 ? OffsetWindow.BREAKS_ROOM : 0);
+        double pitch = narrowPitch(measure, content, width);
+        double title = title(content);
+        double highest = CELL_MAX;
+        if (geometry.grows()) {
+            double wide = widePitch(content, width);
+            boolean keepsFreePlace =
+                    !hasCopies(content)
+                            && !content.isNarrow()
+                            && wide >= Math.max(NAMES_FIT, pitch - GAP);
+            pitch = keepsFreePlace ? wide : Math.max(pitch, wide);
+            // Long keys take the free places.
+            pitch =
+                    Math.max(
+                            pitch,
+                            Math.min(
+                                    Math.min(
+                                            LARGE_PITCH_MAX, keysWidth(measure, content) + 3 * GAP),
+                                    Math.floor(width / (columns(content) + 1))));
+            if (neverEnds(content)) {
+                pitch =
+                        Math.max(
+                                narrowPitch(measure, content, width),
+                                Math.min(LARGE_PITCH_MAX, Math.floor(width / ENDLESS_PLACES)));
+            }
+            highest = StageGeometry.clamp(Math.floor(pitch * SLIMMEST), CELL_MAX, LARGE_MAX);
+            if (title > 0 && room >= LARGE_TITLE_FROM) {
+                room -= LARGE_TITLE - title;
+                title = LARGE_TITLE;
+            }
+        }
+        int cells = (int) Math.clamp(Math.floor(width / pitch), 1, RECORDS);
+        return new RecordMeasures(
+                title, caption, StageGeometry.clamp(room, CELL_MIN, highest), cells, pitch);
+    }
+
+    /// The height that a row takes for segments, if it has room to spare.
+    public static double caption(StageContent content) {
+        boolean hasSegments =
+                content.partitions().stream()
+                        .flatMap(partition -> partition.logs().stream())
+                        .anyMatch(log -> !log.segments().isEmpty());
+        return (hasSegments || content.chapterNames(Sign.SEGMENT, Sign.ACTIVE_SEGMENT))
+                        && content.willExplain(Term.SEGMENT)
+                ? SegmentBoxes.CAPTION
+                : 0;
+    }
+
+    /// Whether the cards are wide enough for [#CELLS_MIN] named cells.
+    public static boolean hasRoom(
+            TextMeasure measure, StageContent content, StageGeometry geometry) {
+        double width = width(geometry);
+        return width / narrowPitch(measure, content, width) >= CELLS_MIN;
+    }
+
+    /// Whether a row has a place for each record of the chapter, or for as many as it ever shows.
+    public static boolean showsAll(
+            TextMeasure measure, StageContent content, StageGeometry geometry) {
+        return of(measure, content, geometry).cells >= Math.min(RECORDS, columns(content));
+    }
+
+    private static double width(StageGeometry geometry) {
+        return geometry.cards().getFirst().width() - 2 * PADDING + GAP;
+    }
+
+    /// The columns that the longest log takes, now or by the end of the chapter.
+    private static long columns(StageContent content) {
+        return content.partitions().stream()
+                .mapToLong(each ->
+                        Math.max(
+                                content.outlook()
+                                        .logs()
+                                        .records()
+                                        .getOrDefault(each.id().topic(), 0L),
+                                reach(content, each) - first(each, RECORDS)))
+                .max()
+                .orElse(0);
+    }
+
+    /// The widest key of the chapter.
+    public static double keysWidth(TextMeasure measure, StageContent content) {
+        return content.outlook().producers().stream()
+                .filter(plan -> content.isShown(plan.topic()))
+                .flatMap(plan -> plan.keys().stream())
+                .mapToDouble(key -> Math.ceil(measure.width(key, TextStyle.SMALL_STRONG)))
+                .max()
+                .orElse(0);
+    }
+
+    private static boolean neverEnds(StageContent content) {
+        return content.options().isLesson()
+                && (content.left().stream().anyMatch(each -> each.settings().containsKey("rate"))
+                        || content.outlook().producers().stream()
+                                .anyMatch(plan ->
+                                        plan.recordsPerSecond() > 0
+                                                && content.isShown(plan.topic())));
+    }
+
+    private static boolean hasCopies(StageContent content) {
+        return content.partitions().stream().anyMatch(each -> each.replicas().size() > 1);
+    }
+
+    /// One past the last offset that needs a column: for a record, or for an answer.
+    private static long reach(StageContent content, PartitionView partition) {
+        long answers = content.options().answers().end(partition.id());
+        return Math.max(answers, Truncation.reach(partition, content.nowMs(), true));
+    }
+
+    /// The pitch for a short log, with free places after it; 0 for a long log.
+    private static double widePitch(StageContent content, double width) {
+        long needed = columns(content) + (hasCopies(content) ? FREE_FOR_WORDS : 1);
+        return PLACES.stream()
+                .filter(places -> places >= needed)
+                .findFirst()
+                .map(places -> Math.min(LARGE_PITCH_MAX, Math.floor(width / places)))
+                .orElse(0.0);
+    }
+
+    /// The pitch at which as many records as possible keep their names.
+    private static double narrowPitch(TextMeasure measure, StageContent content, double width) {
+        long last = content.partitions().stream().mapToLong(LogScroll::end).max().orElse(0);
+        long most =
+                Math.max(content.isNarrow() ? PLACES.getFirst() : FEW_RECORDS, columns(content));
+        double offset = measure.width(NumberFormats.grouped(last), TextStyle.MONO) + OFFSET_AIR;
+        // On a narrow stage a long log scrolls, so that its records keep their names.
+        double least =
+                Math.max(content.isNarrow() ? NAMES_FIT + GAP : PITCH_MIN, Math.ceil(offset));
+        if (most > RECORDS) {
+            // Older records are left out anyway, so the others get room for their texts.
+            double widest = Math.min(PITCH_MAX, Math.floor(width / CELLS_MIN));
+            least = Math.max(least, Math.min(Math.ceil(textWidth(measure, content)) + GAP, widest));
+        }
+        double wanted = Math.floor(width / Math.min(most, RECORDS));
+        return StageGeometry.clamp(wanted, least, Math.max(least, PITCH_MAX));
+    }
+
+    /// The widest key or record number of the producers. Unlike the records that are shown, they do
+    /// not change from one moment to the next.
+    private static double textWidth(TextMeasure measure, StageContent content) {
+        return content.snapshot().clients().stream()
+                .flatMapToDouble(client -> textWidths(measure, client))
+                .max()
+                .orElse(0);
+    }
+
+    private static DoubleStream textWidths(TextMeasure measure, ClientView client) {
+        String keys = client.settings().get("keys");
+        if (keys != null) {
+            return Stream.of(keys.replaceFirst(" … .*", "").split(", "))
+                    .mapToDouble(key -> measure.width(key, TextStyle.SMALL_STRONG));
+        }
+        Produced produced = client.produced();
+        if (produced == null) {
+            return DoubleStream.empty();
+        }
+        // No digit is wider than this one.
+        String number = "#" + "4".repeat(Long.toString(produced.sent()).length());
+        return DoubleStream.of(CellLabel.widthMin(number, measure));
+    }
+
+    /// The first offset to show. Deleted records keep their place as long as there is room.
+    public static long first(PartitionView partition, int cells) {
+        return LogScroll.end(partition) <= cells ? 0 : LogScroll.start(partition);
+    }
+
+    public boolean hasLargeTitle() {
+        return title >= LARGE_TITLE;
+    }
+
+    public double cellWidth() {
+        return pitch - GAP;
+    }
+
+    /// The middle of the cells, from the top of the row.
+    public double centre() {
+        return title + caption + cellHeight / 2;
+    }
+}

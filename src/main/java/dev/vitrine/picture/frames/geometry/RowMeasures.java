@@ -1,0 +1,160 @@
+package dev.vitrine.picture.frames.geometry;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Term;
+import dev.vitrine.picture.logs.OffsetWindow;
+import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageOptions;
+import dev.vitrine.picture.scene.ZoomLevel;
+import dev.vitrine.picture.shapes.NumberFormats;
+import dev.vitrine.picture.shapes.TextMeasure;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.projection.snapshot.Snapshot.NodeView;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+
+/// The measures of a row on a broker's card, the same on all of them.
+///
+/// @param laneX where cells begin, from the card's left edge
+/// @param numberWidth room for a log end at the right; 0 for none
+/// @param wordsWidth the end of the lane that has no cells, for words on replication
+public record RowMeasures(
+        double padding,
+        TextStyle label,
+        TextStyle number,
+        double labelWidth,
+        double chipX,
+        double chipWidth,
+        double laneX,
+        double numberWidth,
+        double wordsWidth,
+        double cellPitch,
+        double cellHeight) {
+    private static final double PADDING = 15;
+    private static final double PADDING_TIGHT = 11;
+    private static final double NUMBER_GAP = 8;
+    private static final double WORD_PADDING = 7;
+    static final double ROOMY_PITCH = 22;
+    private static final double LABEL_SHARE_MAX = 0.36;
+    private static final double LABEL_WIDTH_MIN = 54;
+    private static final long NUMBER_ROOM = 10_000;
+    private static final long NUMBER_ROOM_TIGHT = 1_000;
+
+    /// Narrower cards have no room for named cells beside the name and the role.
+    private static final double NAMES_FROM_WIDTH = 400;
+
+    private static final double NAMED_PITCH_MIN = 32;
+    private static final double NAMED_PITCH_MAX = 56;
+    private static final int NAMED_PLACES = 9;
+    private static final double NAMED_HEIGHT_SHARE = 0.76;
+
+    /// While the user explores, records get numbers of four digits.
+    private static final double EXPLORED_PITCH_MIN = 36;
+
+    private static final int EXPLORED_PLACES = 12;
+    private static final double EXPLORED_HEIGHT_MIN = 15;
+    private static final double WORDS_WIDTH = 124;
+
+    /// Whether the cells at [ZoomLevel#LANES] have names. A step of a lesson needs them also where
+    /// the stage is too low for [ZoomLevel#RECORDS]. They have no offsets then.
+    public static boolean hasNames(StageContent content, StageGeometry geometry) {
+        if (content.isExplored()) {
+            return ExploredLevels.hasNames(content, geometry);
+        }
+        return content.needs() != null
+                && geometry.level() == ZoomLevel.LANES
+                && geometry.pitch() >= ROOMY_PITCH
+                && geometry.cards().getFirst().width() >= NAMES_FROM_WIDTH;
+    }
+
+    public static RowMeasures of(
+            TextMeasure measure, StageContent content, StageGeometry geometry) {
+        boolean roomy = geometry.pitch() >= ROOMY_PITCH;
+        TextStyle style =
+                geometry.pitch() >= RowCardLayout.PITCH_ROOMY && !hasNames(content, geometry)
+                        ? TextStyle.MONO_LARGE
+                        : TextStyle.MONO;
+        double cardWidth = geometry.cards().getFirst().width();
+        double label = LABEL_WIDTH_MIN;
+        long logEnd = roomy ? NUMBER_ROOM : NUMBER_ROOM_TIGHT;
+        for (NodeView node : content.brokers()) {
+            for (PartitionView partition : content.rowsOn(node.id())) {
+                label = Math.max(label, measure.width(partition.id().toString(), style));
+                for (var log : partition.logs()) {
+                    logEnd = Math.max(logEnd, log.logEndOffset());
+                }
+            }
+        }
+        double labelWidth = Math.ceil(Math.min(label, cardWidth * LABEL_SHARE_MAX));
+        double gap = roomy ? 12 : 8;
+        double chipWidth = wordWidth(measure, content);
+
+        double padding = roomy ? PADDING : PADDING_TIGHT;
+        double chipX = padding + labelWidth + gap;
+        double number = Math.ceil(measure.width(NumberFormats.grouped(logEnd), style));
+        double cellPitch =
+                geometry.pitch() >= RowCardLayout.PITCH_ROOMY
+                        ? 15
+                        : geometry.pitch() >= 24 ? 13 : geometry.pitch() >= 19 ? 11 : 9;
+        double cellHeight =
+                Math.round(
+                        geometry.pitch()
+                                * (geometry.pitch() >= RowCardLayout.PITCH_ROOMY ? 0.46 : 0.54));
+        double laneX = chipX + chipWidth + gap;
+        double words = ExploredLevels.hasSigns(content, geometry) ? WORDS_WIDTH : 0;
+        if (hasNames(content, geometry)) {
+            double lane = cardWidth - laneX - padding - NUMBER_GAP - OffsetWindow.AIR;
+            number = 0;
+            cellPitch =
+                    StageGeometry.clamp(
+                            Math.floor(lane / NAMED_PLACES), NAMED_PITCH_MIN, NAMED_PITCH_MAX);
+            cellHeight = Math.round(Math.min(cellPitch, geometry.pitch() * NAMED_HEIGHT_SHARE));
+            if (content.isExplored()) {
+                cellPitch =
+                        StageGeometry.clamp(
+                                Math.floor((lane - words) / EXPLORED_PLACES),
+                                EXPLORED_PITCH_MIN,
+                                NAMED_PITCH_MAX);
+                cellHeight =
+                        StageGeometry.clamp(
+                                cellHeight, EXPLORED_HEIGHT_MIN, RecordMeasures.CELL_MAX);
+            }
+        }
+        return new RowMeasures(
+                padding,
+                style,
+                style,
+                labelWidth,
+                chipX,
+                chipWidth,
+                laneX,
+                number,
+                words,
+                cellPitch,
+                cellHeight);
+    }
+
+    /// Room for a role as a word.
+    private static double wordWidth(TextMeasure measure, StageContent content) {
+        StageOptions options = content.options();
+        if (content.isNamedInHeader()
+                || (!options.explains(Term.LEADER) && !options.explains(Term.FOLLOWER))) {
+            return 0;
+        }
+        double widest =
+                Math.max(
+                        measure.width(say("leader"), TextStyle.SMALL_STRONG),
+                        measure.width(say("follower"), TextStyle.SMALL_STRONG));
+        return Math.ceil(widest) + 2 * WORD_PADDING;
+    }
+
+    public double laneWidth(double cardWidth) {
+        return Math.max(cellPitch, cardWidth - laneX - numberWidth - padding - NUMBER_GAP);
+    }
+
+    /// How many squares a row has.
+    public int cells(double cardWidth) {
+        return (int)
+                Math.max(1, (laneWidth(cardWidth) - wordsWidth - OffsetWindow.AIR) / cellPitch);
+    }
+}

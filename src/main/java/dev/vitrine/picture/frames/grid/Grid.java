@@ -1,0 +1,132 @@
+package dev.vitrine.picture.frames.grid;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.Palette;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.picture.signs.Note;
+import dev.vitrine.picture.signs.Place;
+import dev.vitrine.picture.signs.Placer;
+import dev.vitrine.projection.snapshot.Snapshot.NodeView;
+import dev.vitrine.projection.snapshot.Subject;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// Draws the grid. The caller draws the brokers' headings, the producers and the [GridWires], and
+/// then lets the placer draw the notes.
+///
+/// @param below gets the columns, which lie below the wires
+/// @param above gets cells and words
+public record Grid(
+        GridScene scene,
+        GridFrame frame,
+        DrawingBuilder below,
+        DrawingBuilder above,
+        Palette palette,
+        Placer placer) {
+
+    static final double RADIUS = 12;
+
+    private static final double TITLE_Y = 19;
+    private static final double RACK_AIR = 3;
+    private static final Tint RACK = Tint.mix(Ink.FAINT, 0.26, Ink.STAGE);
+
+    public void draw() {
+        racks();
+        if (scene.joinsBrokers()) {
+            sharedColumn();
+        } else {
+            frame.brokers().forEach(this::column);
+        }
+        new RowLabels(this).draw();
+        ReplicaCells cells = new ReplicaCells(this);
+        for (NodeView node : frame.brokers()) {
+            frame.rows().forEach(row -> cells.draw(row, node));
+        }
+        new GroupColumns(this).draw();
+    }
+
+    /// The background of a broker's column.
+    public static Tint ground(NodeView node) {
+        return Tint.of(node.isUp() ? Ink.CARD : Ink.DEAD_CARD);
+    }
+
+    private void sharedColumn() {
+        Box column = frame.allBrokers();
+        Tint on = Tint.of(Ink.CARD);
+        below.add(
+                new Shape.Plate(column, RADIUS, on, Tint.of(Ink.CARD_BORDER), 1, Shape.Dash.SOLID));
+        Box inner = GridFrame.inner(column);
+        String title = say("%s brokers", frame.brokers().size());
+        double y = column.y() + TITLE_Y;
+        double x =
+                above.label(
+                                inner.x(),
+                                y,
+                                above.fit(title, inner.width(), TextStyle.TITLE),
+                                TextStyle.TITLE,
+                                Ink.TEXT,
+                                on)
+                        + RADIUS;
+        String hint = say("copies are not shown");
+        if (frame.rows().stream().anyMatch(row -> row.partition().replicas().size() > 1)
+                && x + above.width(hint, TextStyle.BODY) <= inner.right()) {
+            above.label(x, y, hint, TextStyle.BODY, Ink.MUTED, on);
+        }
+    }
+
+    private void column(NodeView node) {
+        Box column = frame.column(node.id());
+        boolean isSelected = scene.isSelected(new Subject.OfNode(node.id()));
+        Ink edge = isSelected ? Ink.ACCENT : node.isUp() ? Ink.CARD_BORDER : Ink.DEAD_BORDER;
+        Shape.Dash dash = node.isUp() || isSelected ? Shape.Dash.SOLID : Shape.Dash.DASHED;
+        below.add(
+                new Shape.Plate(
+                        column, RADIUS, ground(node), Tint.of(edge), isSelected ? 2 : 1, dash));
+        above.add(scene.element(node, column));
+        Box inner = GridFrame.inner(column);
+        String empty = say("no partitions yet");
+        if (scene.topics().isEmpty() && above.width(empty, TextStyle.SMALL) <= inner.width()) {
+            double y = frame.rowsTop() + GridFrame.GAP + TextStyle.SMALL.height() / 2;
+            Ink ink = node.isUp() ? Ink.MUTED : Ink.DEAD_TEXT;
+            above.label(inner.x(), y, empty, TextStyle.SMALL, ink, ground(node));
+        }
+    }
+
+    private void racks() {
+        Map<String, List<NodeView>> racks = new LinkedHashMap<>();
+        for (NodeView node : frame.brokers()) {
+            racks.computeIfAbsent(frame.rack(node), _ -> new ArrayList<>()).add(node);
+        }
+        racks.remove("");
+        racks.forEach(this::rack);
+    }
+
+    private void rack(String name, List<NodeView> nodes) {
+        Box all = Box.union(nodes.stream().map(node -> frame.column(node.id())).toList());
+        Box line = new Box(all.x(), all.y() - GridFrame.RACK, all.width(), GridFrame.RACK);
+        Box box = all.inset(-RACK_AIR).union(line);
+        below.add(new Shape.Plate(box, RADIUS, RACK, null, 0, Shape.Dash.SOLID));
+        List<Subject> about =
+                nodes.stream().<Subject>map(it -> new Subject.OfNode(it.id())).toList();
+        SignMeaning meaning = new SignMeaning(Sign.RACK, about, null, Ink.TEXT);
+        Box inner = GridFrame.inner(line);
+        String[] forms = {
+            say("rack %s", name), above.fit(name, inner.width() - 1, TextStyle.STRONG)
+        };
+        placer.add(
+                Note.of("rack-" + name, Note.Look.STRONG, meaning, forms)
+                        .named(scene.isNamed(meaning)),
+                List.of(Place.leftIn(inner, RACK)));
+    }
+}

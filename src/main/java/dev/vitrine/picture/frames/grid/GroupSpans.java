@@ -1,0 +1,86 @@
+package dev.vitrine.picture.frames.grid;
+
+import dev.vitrine.projection.snapshot.Snapshot.TopicView;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/// Which group has which column. Groups of different topics can share one, as in a pipeline.
+///
+/// @param hidden those without a column
+record GroupSpans(List<Span> spans, int columns, List<Readers> hidden) {
+
+    /// @param first the index of the first topic that its frame covers
+    /// @param last that of the last one
+    record Span(Readers readers, int column, int first, int last) {}
+
+    /// @param inView the groups that read these topics keep their columns longest
+    static GroupSpans of(GridScene scene, int columnsMax, boolean shares, List<TopicView> inView) {
+        List<Readers> kept = new ArrayList<>(scene.readers());
+        List<Readers> hidden = new ArrayList<>();
+        List<Readers> byRank = new ArrayList<>(kept);
+        byRank.sort(
+                Comparator.comparing((Readers each) ->
+                                each.isSelected() || inView.stream().anyMatch(each::reads))
+                        .thenComparingInt(Readers::rank)
+                        .reversed());
+        int most = columnsMax * (shares ? Math.max(1, scene.topics().size()) : 1);
+        while (true) {
+            if (kept.size() <= most) {
+                List<List<Span>> columns = columns(scene.topics(), kept, shares);
+                if (columns.size() <= columnsMax) {
+                    return new GroupSpans(stretched(columns, scene), columns.size(), hidden);
+                }
+            }
+            Readers least = byRank.removeLast();
+            kept.remove(least);
+            hidden.addFirst(least);
+        }
+    }
+
+    private static List<List<Span>> columns(
+            List<TopicView> topics, List<Readers> groups, boolean shares) {
+        List<List<Span>> columns = new ArrayList<>();
+        for (Readers group : groups) {
+            List<Integer> read =
+                    IntStream.range(0, topics.size())
+                            .filter(i -> shares && group.reads(topics.get(i)))
+                            .boxed()
+                            .toList();
+            int first = read.isEmpty() ? 0 : read.getFirst();
+            int last = read.isEmpty() ? Integer.MAX_VALUE : read.getLast();
+            int column = 0;
+            while (column < columns.size()
+                    && columns.get(column).stream()
+                            .anyMatch(other -> other.first <= last && first <= other.last)) {
+                column++;
+            }
+            if (column == columns.size()) {
+                columns.add(new ArrayList<>());
+            }
+            columns.get(column).add(new Span(group, column, first, last));
+        }
+        return columns;
+    }
+
+    /// The frames of a column fill it from top to bottom.
+    private static List<Span> stretched(List<List<Span>> columns, GridScene scene) {
+        List<Span> all = new ArrayList<>();
+        for (List<Span> column : columns) {
+            column.sort(Comparator.comparingInt(Span::first));
+            for (int i = 0; i < column.size(); i++) {
+                Span span = column.get(i);
+                int next = i + 1 < column.size() ? column.get(i + 1).first : scene.topics().size();
+                all.add(new Span(span.readers, span.column, i == 0 ? 0 : span.first, next - 1));
+            }
+        }
+        return all;
+    }
+
+    /// Whether a frame begins at a topic, and so another one ends before it.
+    boolean beginAt(int topic) {
+        return spans.stream().anyMatch(span -> span.first == topic);
+    }
+}

@@ -1,0 +1,142 @@
+package dev.vitrine.picture.frames.grid;
+
+import static dev.vitrine.picture.shapes.NumberFormats.grouped;
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.picture.signs.Note;
+import dev.vitrine.picture.signs.Place;
+import dev.vitrine.projection.snapshot.Subject;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Writes the names at the left of the rows. A tall row has the whole name of its partition, and a
+/// low row has its number below the name of the topic.
+record RowLabels(Grid grid) {
+
+    static final TextStyle STYLE = TextStyle.STRONG;
+
+    private static final Tint ON = Tint.of(Ink.STAGE);
+    private static final double LINE = 16;
+
+    /// Keeps the number of a row from reading as a part of the words before it.
+    private static final double APART = 14;
+
+    void draw() {
+        for (GridFrame.TopicPlace topic : grid.frame().topics()) {
+            if (grid.frame().hasHeadings()) {
+                heading(topic);
+            }
+            for (GridRow row : topic.rows()) {
+                if (row.isFolded()) {
+                    folded(row);
+                } else {
+                    name(row);
+                }
+            }
+        }
+    }
+
+    private void heading(GridFrame.TopicPlace place) {
+        Box column = grid.frame().labels();
+        String name = place.topic().name();
+        String text = grid.above().fitName(name, column.width(), STYLE);
+        Box box = write(text, place.y(), Ink.TEXT);
+        grid.above()
+                .add(
+                        new DrawnElement(
+                                "topic-" + name,
+                                DrawnElement.Role.NOTE,
+                                name,
+                                "",
+                                say("Topic %s", name),
+                                box,
+                                new Subject.OfTopic(name)));
+    }
+
+    private void folded(GridRow row) {
+        Box cells = row.cells(grid.frame().labels());
+        String text = say("%s empty", grouped(row.partitions().size()));
+        Box box = write(grid.above().fit(text, cells.width(), STYLE), cells.centreY(), Ink.MUTED);
+        String topic = row.partition().id().topic();
+        grid.above()
+                .add(
+                        new DrawnElement(
+                                "folded-" + topic,
+                                DrawnElement.Role.NOTE,
+                                text,
+                                "",
+                                say(
+                                        "%s partitions of %s have no records",
+                                        row.partitions().size(), topic),
+                                box,
+                                new Subject.OfTopic(topic)));
+    }
+
+    private void name(GridRow row) {
+        DrawingBuilder drawing = grid.above();
+        TopicPartition id = row.partition().id();
+        Box cells = row.cells(grid.frame().labels());
+        String text;
+        if (!row.isTall()) {
+            text = Integer.toString(id.partition());
+        } else if (grid.scene().explains(Term.PARTITION)) {
+            // Digits differ in width, and all rows of a topic are to be cut at the same letter.
+            String number = "-" + id.partition();
+            double room = cells.width() - drawing.width(number.replaceAll("\\d", "4"), STYLE);
+            text = drawing.fitName(id.topic(), room, STYLE) + number;
+        } else {
+            text = drawing.fitName(id.topic(), cells.width(), STYLE);
+        }
+        double y = row.isTall() ? cells.centreY() - LINE / 2 : cells.centreY();
+        Box box = write(text, y, Ink.hueText(grid.scene().hue(id)));
+        Box line =
+                row.isTall()
+                        ? new Box(cells.x(), y + LINE / 2, cells.width(), LINE)
+                        : new Box(
+                                cells.x(), cells.y(), box.x() - APART - cells.x(), cells.height());
+        // In one line, the numbers of two notes would read as one.
+        for (Note note : grid.scene().notes(row.partition())) {
+            if (row.isTall()) {
+                Box above = new Box(line.x(), y - LINE * 3 / 2, line.width(), LINE);
+                grid.placer().add(note, List.of(Place.rightIn(line, ON), Place.rightIn(above, ON)));
+                line = new Box(line.x(), line.bottom(), line.width(), LINE);
+            } else {
+                grid.placer()
+                        .add(
+                                note,
+                                Stream.concat(row.lineBelow(cells), Stream.of(line))
+                                        .map(it -> Place.leftIn(it, ON))
+                                        .toList());
+            }
+        }
+        if (grid.scene().isExplored()) {
+            drawing.add(
+                    new DrawnElement(
+                                    "row-" + id,
+                                    DrawnElement.Role.BUTTON,
+                                    id.toString(),
+                                    "",
+                                    say("Open %s: its replicas, one below the other", id),
+                                    new Box(cells.x(), box.y(), cells.width(), box.height()))
+                            .with(new GridButton.Open(id)));
+        }
+    }
+
+    /// At the right edge of the column.
+    private Box write(String text, double y, Ink ink) {
+        double x = grid.frame().labels().right() - grid.above().width(text, STYLE);
+        Shape.Label label = grid.above().line(x, y, text, STYLE, Tint.of(ink), ON);
+        grid.above().add(label);
+        return label.box();
+    }
+}

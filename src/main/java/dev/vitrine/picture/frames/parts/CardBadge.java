@@ -1,0 +1,114 @@
+package dev.vitrine.picture.frames.parts;
+
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.picture.shapes.Tint;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.function.Function;
+
+/// A word in an outline at the name of a client or a group: `external`, `REBALANCING`.
+///
+/// @param element describes the badge at its place; null if it has no tooltip of its own
+public record CardBadge(
+        String text,
+        TextStyle style,
+        Ink ink,
+        Tint edge,
+        Shape.Dash dash,
+        Form form,
+        @Nullable Function<Box, DrawnElement> element) {
+    private static final double HEIGHT = 18;
+    private static final double HEIGHT_ON_EDGE = 16;
+    private static final double GAP = 6;
+
+    /// From the middle of the name up to the middle of a badge on the top edge.
+    private static final double RISE = 16;
+
+    private static final double RISE_OF_PILL = 18;
+
+    public enum Form {
+        BADGE,
+        PILL,
+        FILLED_PILL
+    }
+
+    public CardBadge(String text, TextStyle style, Ink ink, Tint edge) {
+        this(text, style, ink, edge, Shape.Dash.SOLID, Form.BADGE, null);
+    }
+
+    /// A sign that texts can refer to, in the colour of its meaning.
+    public static CardBadge pill(String id, String text, boolean isFilled, SignMeaning meaning) {
+        return new CardBadge(
+                text,
+                TextStyle.STRONG,
+                meaning.ink(),
+                Tint.of(meaning.ink()),
+                Shape.Dash.SOLID,
+                isFilled ? Form.FILLED_PILL : Form.PILL,
+                box ->
+                        new DrawnElement(id, DrawnElement.Role.SIGN, text, "", "", box)
+                                .with(meaning));
+    }
+
+    /// Draws badges from the right end of a name's line. One that would cut the name goes onto the
+    /// edge above it, so a badge never changes the height of a card.
+    ///
+    /// @param badges the most important first
+    /// @param nameWidth the part of the line that stays free
+    /// @return the width that is left of the line
+    public static double drawAll(
+            DrawingBuilder drawing,
+            List<CardBadge> badges,
+            Box line,
+            double nameWidth,
+            Tint ground) {
+        double beside = line.width();
+        double above = line.width();
+        for (CardBadge badge : badges) {
+            double width = badge.width(drawing);
+            if (nameWidth + GAP + width <= beside) {
+                badge.draw(drawing, line.x() + beside - width, line.centreY(), HEIGHT, ground);
+                beside -= width + GAP;
+            } else if (width <= above) {
+                double y = line.centreY() - (badge.form == Form.BADGE ? RISE : RISE_OF_PILL);
+                badge.draw(
+                        drawing,
+                        line.x() + above - width,
+                        Math.max(HEIGHT / 2, y),
+                        HEIGHT_ON_EDGE,
+                        ground);
+                above -= width + GAP;
+            }
+        }
+        return beside;
+    }
+
+    public double width(DrawingBuilder drawing) {
+        return drawing.badgeWidth(text, style);
+    }
+
+    /// The width that it takes from a line.
+    public double pitch(DrawingBuilder drawing) {
+        return width(drawing) + GAP;
+    }
+
+    /// @param height of a badge; a pill has its own
+    public void draw(DrawingBuilder drawing, double x, double y, double height, Tint ground) {
+        Box box =
+                form == Form.BADGE
+                        ? drawing.badge(x, y, height, text, style, ink, ground, edge, dash)
+                        : drawing.pill(
+                                x + width(drawing) / 2, y, text, ink, form == Form.FILLED_PILL);
+        if (element != null) {
+            drawing.add(element.apply(box));
+        }
+    }
+}

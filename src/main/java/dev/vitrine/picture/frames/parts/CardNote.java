@@ -1,0 +1,68 @@
+package dev.vitrine.picture.frames.parts;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.picture.shapes.Tint;
+
+import java.util.List;
+
+/// A few lines on a plate of their own, in the colour of their sign: a producer's note, or a name
+/// tag.
+///
+/// @param isOutdated whether a pill on its top edge says so
+public record CardNote(String id, List<CardPart> lines, boolean isOutdated, SignMeaning meaning)
+        implements CardPart {
+    private static final double AIR = 5;
+    private static final double PADDING_X = 6;
+    private static final double PADDING_Y = 3;
+    private static final double RADIUS = 6;
+
+    /// How far the pill reaches above the plate, and into it.
+    private static final double PILL_HALF = DrawingBuilder.PILL_HEIGHT / 2;
+
+    /// The width for the lines of a note.
+    public static double inner(double width) {
+        return width - 2 * PADDING_X;
+    }
+
+    @Override
+    public double height() {
+        return above() + top() + CardPart.heightOf(lines) + PADDING_Y;
+    }
+
+    private double above() {
+        return isOutdated ? PILL_HALF + 2 : AIR;
+    }
+
+    private double top() {
+        return isOutdated ? PILL_HALF : PADDING_Y;
+    }
+
+    @Override
+    public String text() {
+        String all = String.join("\n", lines.stream().map(CardPart::text).toList());
+        return isOutdated ? all + "\n" + say("outdated") : all;
+    }
+
+    @Override
+    public void draw(DrawingBuilder drawing, Box area, Tint ground) {
+        Box box = new Box(area.x(), area.y() + above(), area.width(), area.height() - above());
+        Ink ink = meaning.ink();
+        Tint fill = Tint.mix(ink, 0.06, Ink.CARD);
+        Tint edge = Tint.mix(ink, isOutdated ? 1 : 0.45, Ink.CARD);
+        drawing.add(new Shape.Plate(box, RADIUS, fill, edge, 1, Shape.Dash.SOLID));
+        if (isOutdated) {
+            String word = say("outdated");
+            double x = box.right() - PADDING_X - drawing.pillWidth(word) / 2;
+            drawing.pill(x, box.y(), word, ink, true);
+        }
+        CardPart.drawAll(
+                drawing, lines, box.x() + PADDING_X, box.y() + top(), inner(box.width()), fill);
+        drawing.sign(id, text(), box, meaning);
+    }
+}

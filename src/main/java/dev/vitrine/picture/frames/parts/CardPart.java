@@ -1,0 +1,360 @@
+package dev.vitrine.picture.frames.parts;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.picture.scene.Pulsing;
+import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageOptions;
+import dev.vitrine.picture.scene.TurnControl;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.picture.words.LagText;
+import dev.vitrine.projection.snapshot.Snapshot.GroupView;
+import dev.vitrine.projection.snapshot.Snapshot.Lag;
+import dev.vitrine.projection.snapshot.Subject;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+/// A part of a client's card, or of the head of a group's frame. The parts are drawn from top to
+/// bottom.
+public interface CardPart {
+    double height();
+
+    /// What it says, for screen readers.
+    String text();
+
+    /// @param area as wide as the card allows, and as high as the part
+    void draw(DrawingBuilder drawing, Box area, Tint ground);
+
+    static double heightOf(List<CardPart> parts) {
+        double height = 0;
+        for (CardPart part : parts) {
+            height += part.height();
+        }
+        return height;
+    }
+
+    static void drawAll(
+            DrawingBuilder drawing,
+            List<CardPart> parts,
+            double x,
+            double top,
+            double width,
+            Tint ground) {
+        double y = top;
+        for (CardPart part : parts) {
+            part.draw(drawing, new Box(x, y, width, part.height()), ground);
+            y += part.height();
+        }
+    }
+
+    /// A piece of a line.
+    record Span(String text, TextStyle style, Ink ink) {}
+
+    /// A line of text.
+    record Line(List<Span> spans) implements CardPart {
+        public static final double HEIGHT = 17;
+        private static final double SPAN_GAP = 4;
+
+        public static Line of(String text, TextStyle style, Ink ink) {
+            return new Line(List.of(new Span(text, style, ink)));
+        }
+
+        /// The first text that needs no ellipsis, or else the last.
+        public static Line firstThatFits(
+                DrawingBuilder drawing, List<String> texts, Ink ink, double width) {
+            String text =
+                    texts.stream()
+                            .filter(each -> drawing.width(each, TextStyle.BODY) <= width)
+                            .findFirst()
+                            .orElse(texts.isEmpty() ? "" : texts.getLast());
+            return of(text, TextStyle.BODY, ink);
+        }
+
+        /// Breaks a text into as many lines as it needs.
+        public static List<CardPart> wrapped(
+                DrawingBuilder drawing, String text, TextStyle style, Ink ink, double width) {
+            List<CardPart> lines = new ArrayList<>();
+            StringBuilder line = new StringBuilder();
+            // A number keeps its unit.
+            for (String word : text.split("(?<!\\d) | (?!(?:m?s|min)\\b)", -1)) {
+                String longer = line.isEmpty() ? word : line + " " + word;
+                if (!line.isEmpty() && drawing.width(longer, style) > width) {
+                    lines.add(of(line.toString(), style, ink));
+                    line.setLength(0);
+                    line.append(word);
+                } else {
+                    line.setLength(0);
+                    line.append(longer);
+                }
+            }
+            lines.add(of(line.toString(), style, ink));
+            return lines;
+        }
+
+        public double width(DrawingBuilder drawing) {
+            return spans.stream()
+                            .mapToDouble(span -> drawing.width(span.text(), span.style()))
+                            .sum()
+                    + SPAN_GAP * (spans.size() - 1);
+        }
+
+        @Override
+        public double height() {
+            return HEIGHT;
+        }
+
+        @Override
+        public String text() {
+            return String.join(" ", spans.stream().map(Span::text).toList());
+        }
+
+        @Override
+        public void draw(DrawingBuilder drawing, Box area, Tint ground) {
+            double x = area.x();
+            double y = area.centreY();
+            for (Span span : spans) {
+                String shown = drawing.fit(span.text(), area.right() - x, span.style());
+                if (!shown.isEmpty()) {
+                    x = drawing.label(x, y, shown, span.style(), span.ink(), ground) + SPAN_GAP;
+                }
+            }
+        }
+    }
+
+    /// A pill on a line of its own.
+    record Pill(CardBadge pill) implements CardPart {
+        private static final double AIR = 4;
+        public static final double HEIGHT = DrawingBuilder.PILL_HEIGHT + AIR;
+
+        @Override
+        public double height() {
+            return HEIGHT;
+        }
+
+        @Override
+        public String text() {
+            return pill.text();
+        }
+
+        @Override
+        public void draw(DrawingBuilder drawing, Box area, Tint ground) {
+            pill.draw(drawing, area.x(), area.centreY(), DrawingBuilder.PILL_HEIGHT, ground);
+        }
+    }
+
+    record Space(double height) implements CardPart {
+        @Override
+        public String text() {
+            return "";
+        }
+
+        @Override
+        public void draw(DrawingBuilder drawing, Box area, Tint ground) {}
+    }
+
+    /// A group's lag as a number, and as bars for the last seconds. The highest bar has the full
+    /// height.
+    record GroupLag(GroupView group) implements CardPart {
+        private static final int BARS_MAX = 12;
+        private static final double BAR_PITCH = 6;
+        private static final double BAR_HEIGHT = 12;
+        private static final double GAP = 8;
+
+        @Override
+        public double height() {
+            return Line.HEIGHT;
+        }
+
+        @Override
+        public String text() {
+            return LagText.line(group.lags());
+        }
+
+        @Override
+        public void draw(DrawingBuilder drawing, Box area, Tint ground) {
+            double y = area.centreY();
+            String word = say("lag") + " ";
+            double x = drawing.label(area.x(), y, word, TextStyle.BODY, Ink.MUTED, ground);
+            String lag = LagText.total(group.lags());
+            x = drawing.label(x, y, lag, TextStyle.STRONG, Ink.TEXT, ground) + GAP;
+            double room = area.right() - x;
+            if (!group.isLagKnown()) {
+                String why =
+                        group.isShared()
+                                ? say("nothing fetched yet")
+                                : LagText.missing(group.lags());
+                if (drawing.width(why, TextStyle.SMALL) <= room) {
+                    drawing.label(x, y, why, TextStyle.SMALL, Ink.MUTED, ground);
+                }
+                return;
+            }
+            List<Long> history = group.lagHistory();
+            int bars = Math.min(Math.min(BARS_MAX, history.size()), (int) (room / BAR_PITCH));
+            if (bars < 2) {
+                return;
+            }
+            List<Long> shown = history.subList(history.size() - bars, history.size());
+            double most = Math.max(1, Collections.max(shown));
+            List<Double> heights = shown.stream().map(sample -> sample / most).toList();
+            double top = Math.round(y + 4.5 - BAR_HEIGHT);
+            Box box = new Box(Math.round(x), top, bars * BAR_PITCH, BAR_HEIGHT);
+            drawing.add(new Shape.Bars(box, heights, Tint.of(Ink.FAINT)));
+        }
+    }
+
+    /// A line of the partitions that a member owns, as chips in their colours.
+    ///
+    /// @param more the number of further partitions that have no chip
+    record Partitions(StageContent content, GroupView group, List<TopicPartition> ids, int more)
+            implements CardPart {
+        private static final double CHIP = 18;
+        private static final double GAP = 4;
+
+        /// Up to this number all partitions have chips. More get [#LINES_MAX] lines and a count.
+        private static final int ALL_SHOWN_MAX = 12;
+
+        private static final int LINES_MAX = 3;
+        private static final double COUNT_WIDTH = 34;
+
+        /// Breaks the partitions into lines.
+        public static List<CardPart> wrapped(
+                DrawingBuilder drawing,
+                StageContent content,
+                GroupView group,
+                List<TopicPartition> ids,
+                double width) {
+            List<CardPart> lines = new ArrayList<>();
+            int from = 0;
+            while (from < ids.size()) {
+                boolean isLast = ids.size() > ALL_SHOWN_MAX && lines.size() == LINES_MAX - 1;
+                int to = endOfLine(drawing, ids, from, width - (isLast ? COUNT_WIDTH : 0));
+                int more = isLast ? ids.size() - to : 0;
+                lines.add(new Partitions(content, group, ids.subList(from, to), more));
+                from = to + more;
+            }
+            return lines;
+        }
+
+        /// A line has at least one chip.
+        private static int endOfLine(
+                DrawingBuilder drawing, List<TopicPartition> ids, int from, double width) {
+            double used = -GAP;
+            for (int i = from; i < ids.size(); i++) {
+                used += GAP + drawing.badgeWidth(ids.get(i).toString(), TextStyle.CHIP);
+                if (i > from && used > width) {
+                    return i;
+                }
+            }
+            return ids.size();
+        }
+
+        @Override
+        public double height() {
+            return CHIP + GAP;
+        }
+
+        @Override
+        public String text() {
+            return String.join(", ", ids.stream().map(TopicPartition::toString).toList());
+        }
+
+        @Override
+        public void draw(DrawingBuilder drawing, Box area, Tint ground) {
+            double x = area.x();
+            double room = area.width() - 14 - (more > 0 ? COUNT_WIDTH : 0);
+            for (TopicPartition id : ids) {
+                int hue = content.hue(id);
+                Box chip =
+                        drawing.badge(
+                                x,
+                                area.centreY(),
+                                CHIP,
+                                drawing.fit(id, room, TextStyle.CHIP),
+                                TextStyle.CHIP,
+                                Ink.hueText(hue),
+                                Tint.mix(Ink.hue(hue), 0.08, Ink.CARD),
+                                Tint.mix(Ink.hue(hue), 0.38, Ink.CARD),
+                                Shape.Dash.SOLID);
+                drawing.add(
+                        new DrawnElement(
+                                "chip-" + group.name() + "-" + id,
+                                DrawnElement.Role.PARTITION,
+                                id.toString(),
+                                "",
+                                tip(id),
+                                chip,
+                                new Subject.OfPartition(id.topic(), id.partition())));
+                x = chip.right() + GAP;
+            }
+            if (more > 0) {
+                drawing.label(x, area.centreY(), "+" + more, TextStyle.SMALL, Ink.MUTED, ground);
+            }
+        }
+
+        private String tip(TopicPartition id) {
+            StageOptions options = content.options();
+            if (!group.isShared()
+                    && options.explains(Term.LAG)
+                    && options.explains(Term.HIGH_WATERMARK)) {
+                for (Lag lag : group.lags()) {
+                    if (lag.id().equals(id)) {
+                        return Tooltips.of(lag);
+                    }
+                }
+            }
+            return id.toString();
+        }
+    }
+
+    /// A control of the student's turn.
+    record Button(TurnControl control) implements CardPart {
+        /// Large enough for a finger.
+        static final double BUTTON = 30;
+
+        private static final double AIR = 9;
+
+        @Override
+        public double height() {
+            return BUTTON + AIR;
+        }
+
+        @Override
+        public String text() {
+            return "";
+        }
+
+        @Override
+        public void draw(DrawingBuilder drawing, Box area, Tint ground) {
+            Box box = new Box(area.x(), area.bottom() - BUTTON, area.width(), BUTTON);
+            boolean stops = control.effect() == Pulsing.Effect.STOPS;
+            Tint fill = stops ? Tint.of(Ink.CARD) : Tint.of(Ink.ACCENT);
+            Tint edge = Tint.of(stops ? Ink.DANGER : Ink.ACCENT);
+            Tint ink = Tint.of(stops ? Ink.DANGER_TEXT : Ink.ON_ACCENT);
+            drawing.add(new Shape.Plate(box, 8, fill, edge, 1.5, Shape.Dash.SOLID));
+            String words = stops ? "× " + control.words() : control.words();
+            double room = box.width() - 8;
+            TextStyle style =
+                    drawing.width(words, TextStyle.STRONG) <= room
+                            ? TextStyle.STRONG
+                            : TextStyle.SMALL_STRONG;
+            drawing.labelCentred(
+                    box.centreX(),
+                    box.centreY(),
+                    drawing.fit(words, room, style),
+                    style,
+                    ink,
+                    fill);
+            control.place(drawing, box);
+        }
+    }
+}

@@ -1,0 +1,191 @@
+package dev.vitrine.picture.frames.parts;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.picture.scene.Durations;
+import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.picture.signs.Note;
+import dev.vitrine.picture.signs.Place;
+import dev.vitrine.picture.signs.Placer;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.projection.snapshot.Timeouts.Timeout;
+
+import java.util.List;
+import java.util.Optional;
+
+/// A clock with words on somebody who is running out of time: `no heartbeat: thrown out in 7 s`. A
+/// still picture has the limit in place of the running seconds. [Countdowns] says who has one.
+///
+/// @param isNamed whether a text refers to it
+public record Countdown(
+        StageContent content, String id, Timeout timeout, List<Subject> about, boolean isNamed) {
+    private static final long SECOND_MS = 1_000;
+
+    private static final double CLOCK_RADIUS = 6;
+    private static final double PEN = 1.5;
+
+    /// Where the hand is in a still picture, as a share of a turn.
+    private static final double STILL_HAND = 0.3;
+
+    /// From the left edge to the words.
+    private static final double CLOCK_ROOM = 21;
+
+    private static final double PADDING = 7;
+    private static final double GAP = 4;
+    private static final double WASH = 0.1;
+
+    /// @param places the best first
+    public void add(DrawingBuilder drawing, Placer placer, List<Place> places) {
+        placer.add(
+                isNamed,
+                () -> {
+                    for (String text : List.of(text(), shortText())) {
+                        for (Place place : places) {
+                            double width =
+                                    Math.ceil(drawing.width(text, TextStyle.STRONG))
+                                            + CLOCK_ROOM
+                                            + PADDING;
+                            Optional<Box> free =
+                                    placer.find(place, width, DrawingBuilder.PILL_HEIGHT);
+                            if (free.isPresent()) {
+                                draw(drawing, free.get(), List.of(text));
+                                return;
+                            }
+                        }
+                    }
+                });
+    }
+
+    /// Without the clock, for a low card.
+    public Note note() {
+        return Note.of(
+                        id,
+                        Note.Look.STRONG,
+                        new SignMeaning(Sign.COUNTDOWN, about, null, ink()),
+                        text(),
+                        timeout.hasRunOut()
+                                ? say(
+                                        "%s for %s: timeout",
+                                        cause(), Durations.of(timeout.limitMs()))
+                                : text(),
+                        shortText())
+                .named(isNamed);
+    }
+
+    /// For a client's card, on as many lines as it needs.
+    public CardPart part(DrawingBuilder drawing, double width) {
+        double room = width - CLOCK_ROOM - 2;
+        return new Part(
+                this,
+                CardPart.Line.wrapped(drawing, text(), TextStyle.STRONG, ink(), room).stream()
+                        .map(line -> drawing.fit(line.text(), room, TextStyle.STRONG))
+                        .toList());
+    }
+
+    private record Part(Countdown countdown, List<String> lines) implements CardPart {
+        @Override
+        public double height() {
+            return GAP + lines.size() * DrawingBuilder.PILL_HEIGHT;
+        }
+
+        @Override
+        public String text() {
+            return countdown.text();
+        }
+
+        @Override
+        public void draw(DrawingBuilder drawing, Box area, Tint ground) {
+            Box box = new Box(area.x(), area.y() + GAP, area.width(), area.height() - GAP);
+            countdown.draw(drawing, box, lines);
+        }
+    }
+
+    private void draw(DrawingBuilder drawing, Box box, List<String> lines) {
+        double line = DrawingBuilder.PILL_HEIGHT;
+        Tint fill = Tint.mix(ink(), WASH, Ink.CARD);
+        drawing.add(new Shape.Plate(box, line / 2, fill, Tint.of(ink()), 1, Shape.Dash.SOLID));
+        clock(drawing, box.x() + line / 2 + 1, box.y() + line / 2, fill);
+        for (int i = 0; i < lines.size(); i++) {
+            double y = box.y() + (i + 0.5) * line;
+            drawing.label(box.x() + CLOCK_ROOM, y, lines.get(i), TextStyle.STRONG, ink(), fill);
+        }
+        drawing.sign(id, text(), box, new SignMeaning(Sign.COUNTDOWN, about, null, ink()));
+    }
+
+    /// Its hand goes round once.
+    private void clock(DrawingBuilder drawing, double x, double y, Tint fill) {
+        double share =
+                content.isStill() || timeout.hasRunOut()
+                        ? STILL_HAND
+                        : 1 - (double) timeout.leftMs(content.nowMs()) / timeout.limitMs();
+        double angle = 2 * Math.PI * share;
+        double hand = CLOCK_RADIUS - 2;
+        Tint tint = Tint.of(ink());
+        drawing.add(new Shape.Ring(x, y, CLOCK_RADIUS, PEN, tint, fill));
+        drawing.add(
+                new Shape.Path(
+                        List.of(x, x, x + hand * Math.sin(angle)),
+                        List.of(y - hand, y, y - hand * Math.cos(angle)),
+                        PEN,
+                        tint,
+                        Shape.Dash.SOLID));
+    }
+
+    private Ink ink() {
+        return timeout.hasRunOut() ? Ink.DANGER_TEXT : Ink.WARNING_TEXT;
+    }
+
+    private String text() {
+        return timeout.hasRunOut()
+                ? say("%s for %s", cause(), Durations.of(timeout.limitMs())) + ": " + effect()
+                : cause() + ": " + shortText();
+    }
+
+    /// Without the cause.
+    private String shortText() {
+        if (timeout.hasRunOut() || content.isStill()) {
+            return say(
+                    timeout.hasRunOut() ? "%s after %s" : "%s if this lasts %s",
+                    effect(),
+                    Durations.of(timeout.limitMs()));
+        }
+        long leftMs = timeout.leftMs(content.nowMs());
+        return leftMs == 0
+                ? say("%s any moment", effect())
+                : say(
+                        "%s in %s",
+                        effect(),
+                        Durations.of(
+                                Math.min(
+                                        timeout.limitMs(),
+                                        Math.ceilDiv(leftMs, SECOND_MS) * SECOND_MS)));
+    }
+
+    private String cause() {
+        return switch (timeout.kind()) {
+            case LAG -> say("no copying");
+            case BROKER_SESSION, MEMBER_SESSION ->
+                    content.options().explains(Term.HEARTBEAT)
+                            ? say("no heartbeat")
+                            : say("no sign of life");
+            case POLL -> say("no request for records");
+        };
+    }
+
+    private String effect() {
+        return switch (timeout.kind()) {
+            case LAG -> say("out of sync");
+            case BROKER_SESSION -> say("counts as dead");
+            case MEMBER_SESSION, POLL -> say("thrown out");
+        };
+    }
+}

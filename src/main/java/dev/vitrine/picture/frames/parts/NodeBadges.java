@@ -1,0 +1,35 @@
+package dev.vitrine.picture.frames.parts;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.fault.NodeFaults;
+import dev.vitrine.picture.words.FaultLabel;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+
+/// The badges for faults of a broker's disk and clock.
+public record NodeBadges(List<FaultLabel> badges) {
+    public static NodeBadges of(NodeFaults faults) {
+        return new NodeBadges(FaultLabel.allOf(faults));
+    }
+
+    public boolean isEmpty() {
+        return badges.isEmpty();
+    }
+
+    /// A short text for all of them.
+    public String summary() {
+        return badges.size() == 1
+                ? badges.getFirst().shortBadge()
+                : say("%s FAULTS", badges.size());
+    }
+
+    /// As part of a sentence: `disk full, clock +5 s`.
+    public String text() {
+        return badges.stream()
+                .map(label -> label.badge().toLowerCase(Locale.ROOT))
+                .collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,125 @@
+package dev.vitrine.picture.frames.parts;
+
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.NumberFormats;
+import dev.vitrine.picture.shapes.Palette;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.picture.shapes.Tint;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiConsumer;
+
+/// Records outside a log, as cells side by side. The last cell counts those that have no room.
+///
+/// @param texts of the cells, from left to right
+public record RecordStrip(List<String> texts, List<Double> widths) {
+    public static final double HEIGHT = 28;
+
+    /// More cells are never drawn.
+    public static final int CELLS_MAX = 4;
+
+    private static final double WIDTH_MIN = 30;
+    private static final double WIDTH_MAX = 72;
+    private static final double PADDING = 5;
+    private static final double GAP = 2;
+    private static final double RADIUS = 5;
+    private static final double EDGE = 1.5;
+
+    /// The share of the hue for text in a cell, as in a leader's log.
+    private static final double DEEP = 0.65;
+
+    /// @param names of the first records, as many as are known
+    /// @param records how many there are, at least one
+    public static RecordStrip of(
+            DrawingBuilder drawing, List<String> names, long records, double widthMax) {
+        int named = (int) Math.clamp(Math.min(names.size(), records), 1, CELLS_MAX);
+        RecordStrip strip = with(drawing, names, named, records);
+        while (named > 1 && strip.width() > widthMax) {
+            strip = with(drawing, names, --named, records);
+        }
+        return strip;
+    }
+
+    private static RecordStrip with(
+            DrawingBuilder drawing, List<String> names, int named, long records) {
+        List<String> texts = new ArrayList<>();
+        for (int i = 0; i < named; i++) {
+            String name = i < names.size() ? names.get(i) : "";
+            texts.add(drawing.fit(name, WIDTH_MAX - 2 * PADDING, TextStyle.STRONG));
+        }
+        if (records > named) {
+            texts.add("+" + NumberFormats.grouped(records - named));
+        }
+        List<Double> widths =
+                texts.stream()
+                        .map(text -> Math.ceil(drawing.width(text, TextStyle.STRONG)) + 2 * PADDING)
+                        .map(width -> Math.max(WIDTH_MIN, width))
+                        .toList();
+        return new RecordStrip(texts, widths);
+    }
+
+    public double width() {
+        return widths.stream().mapToDouble(width -> width + GAP).sum() - GAP;
+    }
+
+    public Box box(double left, double centreY) {
+        return new Box(Math.round(left), Math.round(centreY - HEIGHT / 2), width(), HEIGHT);
+    }
+
+    /// @param isStored false for records that a broker did not take; they have only an edge
+    public Box draw(
+            DrawingBuilder drawing,
+            Palette palette,
+            double left,
+            double centreY,
+            int hue,
+            boolean isStored) {
+        return isStored
+                ? each(left, centreY, (box, text) -> cell(drawing, palette, box, text, hue))
+                : drawOutlines(drawing, left, centreY, Ink.hue(hue), Ink.hueText(hue));
+    }
+
+    public Box drawOutlines(
+            DrawingBuilder drawing, double left, double centreY, Ink edge, Ink letters) {
+        Tint on = Tint.of(Ink.CARD);
+        return each(
+                left,
+                centreY,
+                (box, text) -> {
+                    drawing.add(
+                            new Shape.Plate(
+                                    box, RADIUS, on, Tint.of(edge), EDGE, Shape.Dash.DASHED));
+                    write(drawing, box, text, letters, on);
+                });
+    }
+
+    /// @return the box of all cells
+    private Box each(double left, double centreY, BiConsumer<Box, String> draw) {
+        Box all = box(left, centreY);
+        double x = all.x();
+        for (int i = 0; i < texts.size(); i++) {
+            Box box = new Box(x, all.y(), widths.get(i), HEIGHT);
+            draw.accept(box, texts.get(i));
+            x = box.right() + GAP;
+        }
+        return all;
+    }
+
+    public static void cell(
+            DrawingBuilder drawing, Palette palette, Box box, String text, int hue) {
+        Tint fill = Tint.mix(Ink.hueText(hue), DEEP, Ink.hue(hue));
+        drawing.add(new Shape.Plate(box, RADIUS, fill, null, 0, Shape.Dash.SOLID));
+        write(drawing, box, text, palette.letterOn(fill), fill);
+    }
+
+    private static void write(DrawingBuilder drawing, Box box, String text, Ink ink, Tint on) {
+        if (!text.isEmpty() && drawing.width(text, TextStyle.STRONG) <= box.width()) {
+            drawing.labelCentred(
+                    box.centreX(), box.centreY(), text, TextStyle.STRONG, Tint.of(ink), on);
+        }
+    }
+}

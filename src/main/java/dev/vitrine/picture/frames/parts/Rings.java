@@ -1,0 +1,120 @@
+package dev.vitrine.picture.frames.parts;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.picture.scene.NamedElements;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.projection.snapshot.Subject;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// Draws a ring and an arrow for everything that a lesson points at. A partition or a topic has one
+/// on every card with a replica of it.
+public final class Rings {
+    private static final double AIR = 3;
+    private static final double WIDTH = 2;
+    private static final double RADIUS = 8;
+    private static final double ARROW = 13;
+
+    private Rings() {}
+
+    /// @param elements all those of the drawing
+    public static void draw(
+            DrawingBuilder drawing, List<DrawnElement> elements, List<Subject> pointedOut) {
+        for (Subject thing : pointedOut) {
+            parts(thing, elements).forEach((id, parts) -> ring(drawing, id, parts));
+        }
+    }
+
+    /// The elements that share a ring, by the ring's id.
+    private static Map<String, List<DrawnElement>> parts(
+            Subject thing, List<DrawnElement> elements) {
+        Map<String, List<DrawnElement>> parts = new LinkedHashMap<>();
+        for (DrawnElement element : elements) {
+            if (isThing(element) && thing.equals(element.subject())) {
+                parts.put("ring-" + element.id(), List.of(element));
+            } else if (element.role() == DrawnElement.Role.REPLICA
+                    && element.subject() instanceof Subject.OfReplica replica
+                    && isPart(replica, thing)) {
+                parts.computeIfAbsent(
+                                "ring-" + name(thing) + "@" + replica.node(),
+                                _ -> new ArrayList<>())
+                        .add(element);
+            }
+        }
+        if (parts.isEmpty()) {
+            // Among topics and programs a partition has no replicas, and a card may stand for a
+            // group.
+            List<DrawnElement> others = NamedElements.ofThing(thing, elements);
+            if (!others.isEmpty()) {
+                String id =
+                        thing instanceof Subject.OfClient(String client)
+                                ? "client-" + client
+                                : name(thing) + "@";
+                parts.put("ring-" + id, others);
+            }
+        }
+        return parts;
+    }
+
+    private static boolean isThing(DrawnElement element) {
+        return switch (element.role()) {
+            case BROKER, CLIENT, GROUP -> true;
+            default -> false;
+        };
+    }
+
+    private static boolean isPart(Subject.OfReplica replica, Subject thing) {
+        return switch (thing) {
+            case Subject.OfPartition(String topic, int partition) ->
+                    replica.topic().equals(topic) && replica.partition() == partition;
+            case Subject.OfTopic(String topic) -> replica.topic().equals(topic);
+            case Subject.OfNode _,
+                    Subject.OfReplica _,
+                    Subject.OfClient _,
+                    Subject.OfGroup _,
+                    Subject.OfMember _,
+                    Subject.OfMessage _,
+                    Subject.OfFrame _,
+                    Subject.OfCluster _ ->
+                    false;
+        };
+    }
+
+    private static String name(Subject thing) {
+        return thing instanceof Subject.OfPartition(String topic, int partition)
+                ? topic + "-" + partition
+                : thing instanceof Subject.OfTopic(String topic) ? topic : thing.toString();
+    }
+
+    private static void ring(DrawingBuilder drawing, String id, List<DrawnElement> parts) {
+        DrawnElement first = parts.getFirst();
+        // There is room around cards, but not around rows.
+        double air = first.role() == DrawnElement.Role.REPLICA ? 0 : AIR;
+        Box box = Box.union(parts.stream().map(DrawnElement::bounds).toList()).inset(-air);
+        Tint ink = Tint.of(Ink.TEXT);
+        drawing.add(new Shape.Plate(box, RADIUS, null, ink, WIDTH, Shape.Dash.SOLID));
+        drawing.add(
+                new Shape.Icon(
+                        Shape.Glyph.TRIANGLE,
+                        new Box(box.x() - ARROW - AIR, box.centreY() - ARROW / 2, ARROW, ARROW),
+                        ink));
+        drawing.add(
+                new DrawnElement(
+                        id,
+                        DrawnElement.Role.NOTE,
+                        "",
+                        say("POINTED OUT"),
+                        say("The lesson points here. %s", first.tip()),
+                        box,
+                        first.subject()));
+    }
+}

@@ -1,0 +1,22 @@
+package dev.vitrine.picture.frames.parts;
+
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.projection.snapshot.Subject;
+
+import java.util.List;
+
+/// What a button in a column of clients asks for, while the user explores.
+public sealed interface StageButton extends DrawnElement.Value {
+    record AddProducer() implements StageButton {}
+
+    record AddConsumer() implements StageButton {}
+
+    record Crash(String client) implements StageButton {}
+
+    record Restart(String client) implements StageButton {}
+
+    /// A list of the clients and groups that have no room.
+    record More(List<Hidden> hidden) implements StageButton {}
+
+    record Hidden(String name, Subject subject) {}
+}

@@ -1,0 +1,64 @@
+package dev.vitrine.picture.frames.parts;
+
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.picture.shapes.Tint;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// Words in a rounded plate like [DrawingBuilder#pill], on as many lines as a narrow gap needs.
+///
+/// @param lines none for no text, and if a word is too long
+public record WrappedPill(String text, List<String> lines, double width) {
+    private static final double LINE = 14;
+
+    /// A text that is too long breaks after its colon, and then between words.
+    public static WrappedPill of(DrawingBuilder drawing, String text, double widthMax) {
+        List<String> lines = new ArrayList<>();
+        boolean fits = drawing.pillWidth(text) <= widthMax;
+        for (String part : fits ? List.of(text) : List.of(text.split("(?<=:) ", -1))) {
+            String line = "";
+            for (String word : part.split(" ", -1)) {
+                String longer = line.isEmpty() ? word : line + " " + word;
+                if (!line.isEmpty() && drawing.pillWidth(longer) > widthMax) {
+                    lines.add(line);
+                    line = word;
+                } else {
+                    line = longer;
+                }
+            }
+            lines.add(line);
+        }
+        double width = lines.stream().mapToDouble(drawing::pillWidth).max().orElse(0);
+        return text.isEmpty() || width > widthMax
+                ? new WrappedPill(text, List.of(), 0)
+                : new WrappedPill(text, List.copyOf(lines), width);
+    }
+
+    public boolean isShown() {
+        return !lines.isEmpty();
+    }
+
+    public double height() {
+        return isShown() ? DrawingBuilder.PILL_HEIGHT + (lines.size() - 1) * LINE : 0;
+    }
+
+    public Box at(double x, double y) {
+        return new Box(Math.round(x), Math.round(y), width, height());
+    }
+
+    public void draw(DrawingBuilder drawing, Box box, Ink ink, boolean isFilled) {
+        Tint fill = Tint.of(isFilled ? ink : Ink.CARD);
+        double radius = DrawingBuilder.PILL_HEIGHT / 2;
+        drawing.add(new Shape.Plate(box, radius, fill, Tint.of(ink), 1, Shape.Dash.SOLID));
+        Tint letters = Tint.of(isFilled ? Ink.CARD : ink);
+        for (int i = 0; i < lines.size(); i++) {
+            double y = box.y() + radius + i * LINE;
+            drawing.labelCentred(box.centreX(), y, lines.get(i), TextStyle.STRONG, letters, fill);
+        }
+    }
+}

@@ -1,0 +1,67 @@
+package dev.vitrine.picture.frames.topics;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.picture.shapes.Tint;
+
+import java.util.List;
+
+/// The way of records between a program and a topic. Its head points where they go.
+///
+/// @param topicY where it touches the topic's card
+record Arrow(Program program, TopicCard topic, boolean writes, double topicY) {
+    private static final double WIDTH = 2;
+    private static final double HEAD = 7;
+    private static final double WORD_ABOVE = 11;
+
+    /// The height that an arrow with its word needs.
+    static final double WORD_ROOM = 24;
+
+    /// @param hasWord whether there is room above it for what the program does
+    void draw(Sheet sheet, double topicX, double programX, double programY, boolean hasWord) {
+        DrawingBuilder drawing = sheet.drawing();
+        Tint tint = Tint.of(topic.ink());
+        double width = sheet.isLit(program::has) ? WIDTH + 1 : WIDTH;
+        double fromX = writes ? programX : topicX;
+        double fromY = writes ? programY : topicY;
+        double toY = writes ? topicY : programY;
+        double way = Math.signum((writes ? topicX : programX) - fromX);
+        double tipX = (writes ? topicX : programX) - 2 * way;
+        double neckX = tipX - HEAD * way;
+        Shape.Dash dash = program.isHere() ? Shape.Dash.SOLID : Shape.Dash.DASHED;
+        drawing.add(
+                way > 0
+                        ? new Shape.Wire(fromX, fromY, neckX, toY, width, tint, dash)
+                        : new Shape.Wire(neckX, toY, fromX, fromY, width, tint, dash));
+        drawing.add(new Shape.Line(neckX, toY, tipX, toY, width, tint));
+        drawing.add(
+                new Shape.Path(
+                        List.of(neckX, tipX, neckX),
+                        List.of(toY - HEAD + 1, toY, toY + HEAD - 1),
+                        width,
+                        tint,
+                        Shape.Dash.SOLID));
+        String word = writes ? say("writes") : say("reads");
+        double room = Math.abs(programX - topicX) - 2 * HEAD;
+        if (hasWord && drawing.width(word, TextStyle.BODY) <= room) {
+            drawing.labelCentred(
+                    (topicX + programX - HEAD * way) / 2,
+                    topicY - WORD_ABOVE,
+                    word,
+                    TextStyle.BODY,
+                    Tint.of(Ink.MUTED),
+                    Tint.of(Ink.STAGE));
+        }
+    }
+
+    /// Whether it would cross the word of another arrow.
+    boolean crossesWordOf(Arrow other, double programY) {
+        Box span = Box.around(0, topicY, 1, programY, 1);
+        return span.overlaps(new Box(0, other.topicY - WORD_ROOM + 2, 1, WORD_ROOM - 4));
+    }
+}

@@ -1,0 +1,42 @@
+package dev.vitrine.picture.frames.topics;
+
+/// How much room the log of a partition gets. The most comes first.
+enum Density {
+    LARGE(46, true, 20),
+    /// The lowest cells that show a value below the key.
+    ROOMY(36, true, 12),
+    /// As high, without the offsets.
+    TIGHT(34, false, 8),
+    LOW(22, false, 8),
+    /// As low, and without a line for the words of a lesson.
+    LOWEST(22, false, 8),
+    /// Small cells without names, for more partitions than the stage reads records of.
+    SQUARES(14, false, 8);
+
+    private final double cellHeight;
+    private final boolean hasOffsets;
+    private final double gap;
+
+    Density(double cellHeight, boolean hasOffsets, double gap) {
+        this.cellHeight = cellHeight;
+        this.hasOffsets = hasOffsets;
+        this.gap = gap;
+    }
+
+    double cellHeight() {
+        return cellHeight;
+    }
+
+    boolean hasOffsets() {
+        return hasOffsets;
+    }
+
+    boolean hasLineForWords() {
+        return this != LOWEST;
+    }
+
+    /// Between two topics.
+    double gap() {
+        return gap;
+    }
+}

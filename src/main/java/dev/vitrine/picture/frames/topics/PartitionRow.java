@@ -1,0 +1,422 @@
+package dev.vitrine.picture.frames.topics;
+
+import static dev.vitrine.picture.shapes.NumberFormats.grouped;
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.picture.logs.DeletedPlaces;
+import dev.vitrine.picture.logs.EmptyPlaces;
+import dev.vitrine.picture.logs.LogDrawing;
+import dev.vitrine.picture.logs.LogElements;
+import dev.vitrine.picture.logs.LogLabels;
+import dev.vitrine.picture.logs.LogRow;
+import dev.vitrine.picture.logs.LogTrack;
+import dev.vitrine.picture.logs.MarkNames;
+import dev.vitrine.picture.logs.OffsetWindow;
+import dev.vitrine.picture.logs.RecordText;
+import dev.vitrine.picture.logs.ReplicaRole;
+import dev.vitrine.picture.logs.Signs;
+import dev.vitrine.picture.scene.ClientColours;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.projection.snapshot.Snapshot.GroupView;
+import dev.vitrine.projection.snapshot.Snapshot.Lag;
+import dev.vitrine.projection.snapshot.Snapshot.NodeView;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.run.RecordRow;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/// One partition on the card of its topic: the leader's log, and below it the committed offsets.
+final class PartitionRow {
+    /// The cells that a row has at most.
+    private static final int COLUMNS_MAX = 48;
+
+    /// The groups whose offsets a row shows. Running groups come first.
+    private static final int GROUPS_MAX = 3;
+
+    private static final int PAGES = 6;
+    private static final double OFFSETS = 16;
+
+    /// The line for words, and the room for a frame around the cells below it.
+    private static final double WORDS = DrawingBuilder.PILL_HEIGHT + 3;
+
+    private static final double BELOW = 5;
+    private static final double AFTER_END = 8;
+    private static final double SQUARE_PITCH = 12;
+
+    /// The room before the cells for the number of older records.
+    private static final double OLDER = 72;
+
+    private static final double FRAME = 2.5;
+    private static final double FRAME_RADIUS = 7;
+    private static final int HUES_PER_TOPIC = 3;
+
+    private final Sheet sheet;
+    private final PartitionView partition;
+    private final int hue;
+    private final @Nullable ReplicaView log;
+    private final List<Findings.Mark> marks;
+    private final List<Reader> readers = new ArrayList<>();
+
+    private record Reader(GroupView group, Lag lag, Program program) {}
+
+    /// @param topicOrdinal decides the colour, which is the same as on the brokers
+    PartitionRow(Sheet sheet, PartitionView partition, int topicOrdinal) {
+        this.sheet = sheet;
+        this.partition = partition;
+        hue = hue(topicOrdinal) + partition.id().partition();
+        ReplicaView leader = partition.log(partition.leader());
+        log =
+                leader != null
+                        ? leader
+                        : partition.logs().stream()
+                                .max(Comparator.comparingLong(ReplicaView::logEndOffset))
+                                .orElse(null);
+        marks = sheet.findings().at(partition.id());
+        sheet.programs().stream()
+                .sorted(Comparator.comparing(program -> !program.isHere()))
+                .forEach(this::addReader);
+    }
+
+    /// That of a topic's first partition.
+    static int hue(int topicOrdinal) {
+        return topicOrdinal * HUES_PER_TOPIC;
+    }
+
+    private void addReader(Program program) {
+        GroupView group = sheet.snapshot().group(program.group());
+        boolean isMarked = marks.stream().anyMatch(Findings.Committed.class::isInstance);
+        if (group == null || readers.size() == GROUPS_MAX || isMarked) {
+            return;
+        }
+        group.lags().stream()
+                .filter(lag -> lag.id().equals(partition.id()))
+                .forEach(lag -> readers.add(new Reader(group, lag, program)));
+        if (sheet.words() != null
+                && program.reads().contains(id().topic())
+                && readers.stream().noneMatch(each -> each.program.equals(program))) {
+            // A group without members and commits has no lags.
+            readers.add(
+                    new Reader(
+                            group,
+                            new Lag(id(), Lag.UNKNOWN, partition.highWatermark(), Lag.UNKNOWN, ""),
+                            program));
+        }
+    }
+
+    double height(Density density) {
+        return density.cellHeight()
+                + (density.hasOffsets() ? OFFSETS : 2)
+                + (lines() + marks.size()) * MarkNames.LINE
+                + wordsHeight(density)
+                + BELOW;
+    }
+
+    /// In a lesson a reader has its line before it starts.
+    private long lines() {
+        return sheet.words() == null
+                ? readers.size()
+                : Math.clamp(
+                        sheet.programs().stream()
+                                .filter(each -> each.reads().contains(id().topic()))
+                                .count(),
+                        readers.size(),
+                        GROUPS_MAX);
+    }
+
+    /// The line above the cells.
+    double wordsHeight(Density density) {
+        return sheet.words() == null || !density.hasLineForWords() ? 0 : WORDS;
+    }
+
+    private Subject replica() {
+        return new Subject.OfReplica(id().topic(), id().partition(), partition.leader());
+    }
+
+    /// How many cells the log needs.
+    long count() {
+        return log == null ? 0 : log.logEndOffset();
+    }
+
+    /// The records that may get a cell, as far as they are known.
+    List<RecordRow> records() {
+        ReplicaView shown = log;
+        if (shown == null) {
+            return List.of();
+        }
+        long from = Math.max(shown.logStartOffset(), first(COLUMNS_MAX));
+        long to = Math.min(shown.logEndOffset(), from + COLUMNS_MAX);
+        sheet.contents().want(partition, shown, isUp(shown), from, to);
+        return LongStream.range(from, to)
+                .mapToObj(offset -> sheet.contents().row(shown, offset))
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    private boolean isUp(ReplicaView shown) {
+        NodeView node = sheet.snapshot().node(shown.node());
+        return node != null && node.isUp();
+    }
+
+    /// The offset of the first cell: the newest records are shown, or else the marked ones.
+    private long first(int columns) {
+        if (count() <= columns) {
+            return 0;
+        }
+        // Cells move several places at once, so that a record stays where it is for a while.
+        long page = Math.max(1, columns / PAGES);
+        long newest = Math.ceilDiv(count() - columns, page) * page;
+        return marks.stream()
+                .flatMapToLong(PartitionRow::offsets)
+                .map(offset -> Math.max(0, offset - columns / 4))
+                .reduce(newest, Math::min);
+    }
+
+    /// @param room for the cells, and as high as [#height]
+    /// @param deleted why records of this topic are deleted; empty if that is not known
+    void draw(Box room, double namedPitch, Density density, String deleted) {
+        ReplicaView shown = log;
+        if (shown == null) {
+            return;
+        }
+        boolean isNamed = density != Density.SQUARES;
+        double pitch = isNamed ? namedPitch : SQUARE_PITCH;
+        double before = isNamed && count() * pitch > room.width() ? OLDER : 0;
+        int columns = Math.max(1, (int) ((room.width() - before) / pitch));
+        columns = isNamed ? Math.min(columns, COLUMNS_MAX) : columns;
+        OffsetWindow window = new OffsetWindow(room.x() + before, pitch, first(columns), columns);
+        double above = wordsHeight(density);
+        Box cells = new Box(room.x(), room.y() + above, room.width(), density.cellHeight());
+        // Only a record says to which transaction it belongs.
+        boolean needsRecords = isNamed || !shown.transactions().isEmpty();
+        LogRow row =
+                new LogRow(
+                        shown,
+                        isUp(shown) ? ReplicaRole.LEADER : ReplicaRole.GONE,
+                        shown.highWatermark(),
+                        LogRow.NEVER,
+                        hue,
+                        List.of(),
+                        List.of(),
+                        needsRecords ? sheet.contents() : null);
+        LogTrack track =
+                new LogTrack(
+                        sheet.drawing(),
+                        sheet.input().palette(),
+                        cells,
+                        window,
+                        Sheet.CARD,
+                        new Signs());
+        LogDrawing drawn = new LogDrawing(row, track);
+        if (needsRecords) {
+            sheet.contents().want(partition, shown, isUp(shown), window.from(), window.to());
+        }
+        drawn.draw(sheet.input().highlight());
+        if (isNamed) {
+            new EmptyPlaces(row, track).draw(count() == 0 ? Math.min(window.to(), 3) : 0);
+            new DeletedPlaces(row, track).draw(deleted);
+            new LogElements(drawn).add(true);
+        } else {
+            new LogElements(drawn).addLinks();
+        }
+        if (density.hasOffsets()) {
+            writeOffsets(row, track);
+        }
+        double top = cells.bottom() + (density.hasOffsets() ? OFFSETS : 2);
+        FlowLayout.LogWords words = sheet.words();
+        if (words != null) {
+            words.add(
+                    partition,
+                    drawn,
+                    new Box(
+                            room.x(),
+                            above > 0 ? room.y() : top,
+                            room.width(),
+                            DrawingBuilder.PILL_HEIGHT));
+            sheet.drawing()
+                    .sign(
+                            row.id("log"),
+                            "",
+                            room,
+                            new SignMeaning(null, List.of(subject()), null, Ink.hueText(hue)));
+            if (density.hasOffsets() && count() > 0) {
+                sheet.drawing()
+                        .sign(
+                                row.id("offsets"),
+                                "",
+                                new Box(room.x(), cells.bottom(), room.width(), OFFSETS),
+                                SignMeaning.of(Sign.OFFSETS, Ink.ACCENT, replica()));
+            }
+        }
+        Box lines = new Box(room.x(), top, room.width(), room.bottom() - BELOW - top);
+        MarkNames names =
+                new MarkNames(sheet.drawing(), lines, Sheet.CARD, TextStyle.NAME, sheet.taken());
+        marks.forEach(mark -> draw(mark, track, names));
+        readers.forEach(reader -> draw(reader, track, names));
+    }
+
+    private void writeOffsets(LogRow row, LogTrack track) {
+        if (sheet.drawing().width(grouped(count()), TextStyle.MONO) < track.window().cellWidth()) {
+            new LogLabels(row, track).offsets(track.box().bottom() + OFFSETS / 2 + 1);
+        }
+    }
+
+    private void draw(Findings.Mark mark, LogTrack track, MarkNames names) {
+        String id = partition.id() + "-" + marks.indexOf(mark);
+        if (mark instanceof Findings.Committed(var _, long offset, String text)) {
+            Words words = new Words("moment-" + id, text, Ink.ACCENT, null);
+            write(words, MarkNames.COMMITTED, offset, track, names);
+            return;
+        }
+        List<Long> offsets = offsets(mark).boxed().toList();
+        if (mark instanceof Findings.Alike alike) {
+            offsets =
+                    records().stream()
+                            .filter(record -> alike.values().contains(RecordText.content(record)))
+                            .map(RecordRow::offset)
+                            .toList();
+        }
+        for (long offset : offsets) {
+            if (track.window().shows(offset)) {
+                // The inner frame keeps the red apart from the colour of the cell.
+                frame(track.cell(offset).inset(FRAME / 2), Sheet.CARD);
+                frame(track.cell(offset).inset(-FRAME / 2), Tint.of(Ink.DANGER));
+            }
+        }
+        Words words = new Words("wrong-" + id, mark.text(), Ink.DANGER_TEXT, null);
+        write(words, MarkNames.HERE, offsets.isEmpty() ? -1 : offsets.getFirst(), track, names);
+    }
+
+    private void frame(Box box, Tint tint) {
+        sheet.drawing()
+                .add(new Shape.Plate(box, FRAME_RADIUS, null, tint, FRAME, Shape.Dash.SOLID));
+    }
+
+    /// The offsets that a mark names.
+    private static LongStream offsets(Findings.Mark mark) {
+        return switch (mark) {
+            case Findings.Records records -> records.offsets().stream().mapToLong(Long::longValue);
+            case Findings.Committed committed -> LongStream.of(committed.offset());
+            case Findings.Alike _ -> LongStream.empty();
+        };
+    }
+
+    private void draw(Reader reader, LogTrack track, MarkNames names) {
+        Lag lag = reader.lag;
+        String text =
+                lag.committed() < 0
+                        ? say("nothing committed")
+                        : say("committed %s, lag %s", grouped(lag.committed()), grouped(lag.lag()));
+        if (reader.group.isShared()) {
+            text =
+                    lag.committed() < 0
+                            ? say("nothing fetched yet")
+                            : say(
+                                    "start offset %s, lag %s",
+                                    grouped(lag.committed()), grouped(lag.lag()));
+        }
+        String name =
+                sheet.lines(
+                                sheet.nameOf(reader.program.title()),
+                                TextStyle.NAME,
+                                track.box().width() / 3,
+                                1)
+                        .getFirst();
+        Words words =
+                new Words(
+                        "committed-" + partition.id() + "-" + reader.group.name(),
+                        readers.size() > 1 || sheet.words() != null ? name + ": " + text : text,
+                        ClientColours.ink(reader.group),
+                        new Subject.OfGroup(reader.group.name()));
+        Box box =
+                write(
+                        words,
+                        lag.committed() < 0 ? "" : MarkNames.COMMITTED,
+                        lag.committed(),
+                        track,
+                        names);
+        List<Subject> about =
+                Stream.concat(reader.program.about().stream(), Stream.of(replica())).toList();
+        if (box == null || sheet.words() == null) {
+            return;
+        }
+        for (Sign sign : List.of(Sign.COMMITTED, Sign.LAG)) {
+            sheet.drawing()
+                    .sign(
+                            sign.word() + "-of-" + words.id,
+                            text,
+                            box,
+                            new SignMeaning(sign, about, null, words.ink)
+                                    .at(
+                                            lag.committed(),
+                                            sign == Sign.LAG
+                                                    ? lag.highWatermark()
+                                                    : lag.committed() + 1));
+        }
+    }
+
+    /// @param subject what a click selects
+    private record Words(String id, String text, Ink ink, @Nullable Subject subject) {}
+
+    /// A sign points at the cell of its offset. An offset that has no place has no sign.
+    private @Nullable Box write(
+            Words words, String sign, long offset, LogTrack track, MarkNames names) {
+        OffsetWindow window = track.window();
+        boolean hasPlace = !sign.isEmpty() && window.showsEdge(offset);
+        double x = hasPlace ? place(offset, track) : track.box().x();
+        String text = sheet.drawing().fit(words.text, track.box().width(), TextStyle.NAME);
+        Box box = hasPlace ? names.write(x, sign, text, words.ink) : names.write(text, words.ink);
+        if (box != null) {
+            DrawnElement.Role role = DrawnElement.Role.READING;
+            sheet.drawing()
+                    .add(
+                            new DrawnElement(
+                                    words.id,
+                                    role,
+                                    words.text,
+                                    "",
+                                    words.text,
+                                    box,
+                                    words.subject));
+        }
+        return box;
+    }
+
+    /// The middle of a record's cell. The place after the last record is close to that record.
+    private double place(long offset, LogTrack track) {
+        Box cell = track.cell(offset);
+        return offset < count() ? cell.centreX() : cell.x() + AFTER_END;
+    }
+
+    TopicPartition id() {
+        return partition.id();
+    }
+
+    Subject subject() {
+        return new Subject.OfPartition(id().topic(), id().partition());
+    }
+
+    /// Whether something is the partition or one of its replicas.
+    boolean has(Subject subject) {
+        return subject.equals(subject())
+                || (subject instanceof Subject.OfReplica(String topic, int number, int _)
+                        && id().equals(new TopicPartition(topic, number)));
+    }
+}

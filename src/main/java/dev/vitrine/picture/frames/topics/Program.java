@@ -1,0 +1,68 @@
+package dev.vitrine.picture.frames.topics;
+
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.projection.snapshot.TopicUse;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Clients that belong together, and have one card.
+///
+/// @param id unique, and the same in every frame
+/// @param group empty for none
+/// @param clients none for a group whose members have left long ago
+/// @param writes topics that exist
+/// @param reads topics that exist
+record Program(
+        String id,
+        String title,
+        Kind kind,
+        String group,
+        List<TopicUse> clients,
+        List<String> writes,
+        List<String> reads,
+        boolean isHere) {
+    enum Kind {
+        PLAIN,
+        /// An application of Kafka Streams.
+        STREAMS,
+        /// The student's program in an exercise.
+        OWN
+    }
+
+    boolean isStreams() {
+        return kind == Kind.STREAMS;
+    }
+
+    /// What a click on its card selects.
+    Subject subject() {
+        if (!group.isEmpty() && (clients.size() != 1 || !isHere)) {
+            return new Subject.OfGroup(group);
+        }
+        return clients.stream()
+                .filter(use -> !use.isForgotten())
+                .<Subject>map(use -> new Subject.OfClient(use.client()))
+                .findFirst()
+                .orElse(new Subject.OfCluster());
+    }
+
+    /// Its group and its clients.
+    List<Subject> about() {
+        return Stream.<Subject>concat(
+                        Stream.of(group).filter(name -> !name.isEmpty()).map(Subject.OfGroup::new),
+                        (clients.isEmpty() ? Stream.of(id) : clients.stream().map(TopicUse::client))
+                                .map(Subject.OfClient::new))
+                .toList();
+    }
+
+    /// Whether something is the program or a part of it.
+    boolean has(Subject subject) {
+        return switch (subject) {
+            case Subject.OfGroup(String name) -> name.equals(group);
+            case Subject.OfMember(String name, String _) -> name.equals(group);
+            case Subject.OfClient(String name) ->
+                    clients.stream().anyMatch(use -> use.id().equals(name));
+            default -> false;
+        };
+    }
+}

@@ -1,0 +1,107 @@
+package dev.vitrine.picture.frames.topics;
+
+import dev.vitrine.picture.scene.RecordContents;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.DrawingInput;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.TakenPlaces;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.projection.snapshot.Subject;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+/// What all parts of one drawing need.
+///
+/// @param words null unless it is the stage of a lesson
+record Sheet(
+        DrawingBuilder drawing,
+        TakenPlaces taken,
+        DrawingInput input,
+        RecordContents contents,
+        Findings findings,
+        List<Program> programs,
+        FlowLayout.@Nullable LogWords words) {
+    /// The background of cards.
+    static final Tint CARD = Tint.of(Ink.CARD);
+
+    private static final double RADIUS = 12;
+    private static final String ELLIPSIS = "…";
+
+    /// No card has room for more. Cutting a text first keeps a huge one cheap.
+    private static final int CHARS_MAX = 300;
+
+    Snapshot snapshot() {
+        return input.snapshot();
+    }
+
+    /// What the picture calls a client or a group.
+    String nameOf(String id) {
+        return words == null ? id : words.nameOf(id);
+    }
+
+    /// Whether such a thing is selected or pointed at.
+    boolean isLit(Predicate<Subject> isMeant) {
+        Subject selection = input.selection();
+        return (selection != null && isMeant.test(selection))
+                || input.pointedOut().stream().anyMatch(isMeant);
+    }
+
+    void card(Box box, boolean isLit, boolean isHere) {
+        Ink edge = isLit ? Ink.ACCENT : isHere ? Ink.CARD_BORDER : Ink.FAINT;
+        Shape.Dash dash = isHere ? Shape.Dash.SOLID : Shape.Dash.DASHED;
+        drawing.add(new Shape.Plate(box, RADIUS, CARD, Tint.of(edge), isLit ? 2 : 1, dash));
+    }
+
+    /// Breaks a text at spaces, and a long name also at its separators. If the lines are too few,
+    /// the last one has the end of the text: names often differ only there.
+    List<String> lines(String text, TextStyle style, double width, int linesMax) {
+        List<String> lines = new ArrayList<>();
+        String rest =
+                text.length() > CHARS_MAX
+                        ? text.substring(0, CHARS_MAX / 2)
+                                + ELLIPSIS
+                                + text.substring(text.length() - CHARS_MAX / 2)
+                        : text;
+        while (lines.size() < linesMax - 1 && drawing.width(rest, style) > width) {
+            int end = lineEnd(rest, style, width);
+            lines.add(rest.substring(0, end).strip());
+            rest = rest.substring(end).strip();
+        }
+        lines.add(withoutMiddle(rest, style, width));
+        return lines;
+    }
+
+    private int lineEnd(String text, TextStyle style, double width) {
+        int fitting = Math.max(1, drawing.fit(text, width, style).length() - 1);
+        for (String separators : List.of(" ", "-_./\\")) {
+            for (int end = fitting; end > fitting / 3; end--) {
+                if (separators.indexOf(text.charAt(end - 1)) >= 0) {
+                    return end;
+                }
+            }
+        }
+        return fitting;
+    }
+
+    private String withoutMiddle(String text, TextStyle style, double width) {
+        if (drawing.width(text, style) <= width) {
+            return text;
+        }
+        int half = drawing.fit(text, width, style).length() / 2;
+        for (int kept = half; kept > 0; kept--) {
+            String cut = text.substring(0, kept) + ELLIPSIS + text.substring(text.length() - kept);
+            if (drawing.width(cut, style) <= width) {
+                return cut;
+            }
+        }
+        return "";
+    }
+}

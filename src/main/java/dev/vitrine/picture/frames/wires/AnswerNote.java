@@ -1,0 +1,43 @@
+package dev.vitrine.picture.frames.wires;
+
+import dev.vitrine.picture.frames.parts.WrappedPill;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.TakenPlaces;
+import dev.vitrine.picture.signs.Note;
+
+/// Draws a producer's `UsualAnswer` where it arrives: beside its card, above or below its line.
+final class AnswerNote {
+    private static final double AIR = 2;
+
+    /// Between the line and the words.
+    private static final double CLEAR = 6;
+
+    private AnswerNote() {}
+
+    static void draw(
+            DrawingBuilder drawing, Note note, Shape.Wire wire, double gap, TakenPlaces taken) {
+        for (String text : note.forms()) {
+            WrappedPill pill = WrappedPill.of(drawing, text, gap - 2 * AIR);
+            int away = wire.y2() - wire.y1() > CLEAR ? -1 : 1;
+            for (double distance = CLEAR; pill.isShown() && distance < gap / 2; distance += CLEAR) {
+                for (int side : new int[] {away, -away}) {
+                    Box box =
+                            pill.at(
+                                    wire.x1() + AIR,
+                                    wire.y1() + side * distance - (side < 0 ? pill.height() : 0));
+                    if (box.y() >= 0 && taken.isFree(box)) {
+                        pill.draw(
+                                drawing,
+                                box,
+                                note.meaning().ink(),
+                                note.look() == Note.Look.FILLED_PILL);
+                        drawing.add(note.element(note.forms().getFirst(), box));
+                        return;
+                    }
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,242 @@
+package dev.vitrine.picture.frames.wires;
+
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.picture.frames.parts.RecordStrip;
+import dev.vitrine.picture.frames.parts.WrappedPill;
+import dev.vitrine.picture.logs.RecordText;
+import dev.vitrine.picture.scene.Exchange;
+import dev.vitrine.picture.scene.Exchange.Kind;
+import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.Palette;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.projection.snapshot.Delivery;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+
+/// Draws an [Exchange] on a horizontal part of the producer's line.
+///
+/// ```text
+///      sent again
+///   ──── Fay ──|····    the request, and a barrier if it does not arrive
+///    ◄─|─ stored ───    the answer, and a barrier if it does not arrive
+///     answer lost       what the barrier does
+/// ```
+final class ExchangeLane {
+    /// What the line needs at its ends to reach the height of the lane.
+    private static final double BEND = 22;
+
+    private static final double END_BEND = 14;
+    private static final double AIR = 3;
+
+    /// Between the line and the words, where no cells are.
+    private static final double CLEAR = 7;
+
+    /// Left of an answer, for its arrowhead or its barrier.
+    private static final double TIP = 14;
+
+    private static final double REQUEST_BAR = 32;
+    private static final double ANSWER_BAR = 24;
+
+    /// From the barrier of a request to the end of the lane.
+    private static final double AFTER_BAR = 16;
+
+    private final Exchange exchange;
+    private final int hue;
+    private final double left;
+    private final double right;
+    private final Box card;
+    private final @Nullable RecordStrip cells;
+    private final WrappedPill again;
+    private final WrappedPill answer;
+    private final WrappedPill barrier;
+
+    /// @param left the edge of the producers' cards
+    /// @param right the edge of the brokers' cards
+    /// @param card that of its broker
+    ExchangeLane(
+            DrawingBuilder measure,
+            StageContent content,
+            Exchange exchange,
+            double left,
+            double right,
+            Box card) {
+        this.exchange = exchange;
+        this.hue = exchange.partitions().stream().mapToInt(content::hue).findFirst().orElse(0);
+        this.left = left;
+        this.card = card;
+        this.right = right - END_BEND;
+        double room = this.right - left - AIR;
+        Delivery delivery = exchange.producer().delivery();
+        List<String> names = delivery.first().stream().map(RecordText::onCell).toList();
+        double forCells = room - BEND - (exchange.kind().stopsRequest() ? AFTER_BAR + CLEAR : 0);
+        RecordStrip strip =
+                exchange.showsRecords(content)
+                        ? RecordStrip.of(measure, names, delivery.records(), forCells)
+                        : null;
+        this.cells = strip != null && strip.width() <= forCells + BEND ? strip : null;
+        this.again = WrappedPill.of(measure, exchange.request(), room);
+        String words = exchange.answer(content.options());
+        WrappedPill besideBend = WrappedPill.of(measure, words, room - TIP - BEND / 2);
+        this.answer =
+                besideBend.isShown() ? besideBend : WrappedPill.of(measure, words, room - TIP);
+        this.barrier = WrappedPill.of(measure, exchange.barrier(content.options()), room);
+    }
+
+    Exchange exchange() {
+        return exchange;
+    }
+
+    /// From the line to the top of the signs.
+    double above() {
+        return half() + again.height();
+    }
+
+    /// From the line to the bottom of the signs.
+    double below() {
+        return half() + answerHeight() + barrier.height();
+    }
+
+    private double half() {
+        if (exchange.kind().stopsRequest()) {
+            return REQUEST_BAR / 2 + AIR;
+        }
+        return cells == null ? CLEAR : RecordStrip.HEIGHT / 2 + AIR;
+    }
+
+    private double answerHeight() {
+        return exchange.kind().stopsAnswer()
+                ? Math.max(ANSWER_BAR, answer.height()) + AIR
+                : answer.height();
+    }
+
+    private double centre() {
+        return (left + BEND + right) / 2;
+    }
+
+    /// The horizontal part of the line.
+    ///
+    /// @param cardX the left edge of the broker's card
+    Shape.Wire.HorizontalRun run(double y, double cardX) {
+        return new Shape.Wire.HorizontalRun(left + BEND, cardX - END_BEND, y);
+    }
+
+    private double barX() {
+        return right - AFTER_BAR;
+    }
+
+    /// Draws the line. It is dotted behind a barrier.
+    void drawWire(DrawingBuilder drawing, Shape.Wire wire, double y, double cardX) {
+        if (!exchange.kind().stopsRequest() || exchange.kind().isBroken()) {
+            drawing.add(wire);
+            return;
+        }
+        double x = Math.max(barX(), left + BEND + 2);
+        drawing.add(
+                new Shape.Wire(wire.x1(), wire.y1(), x, y, wire.width(), wire.tint(), wire.dash())
+                        .through(new Shape.Wire.HorizontalRun(left + BEND, x - 1, y)));
+        Shape.Dash dotted = Shape.Dash.DOTTED;
+        drawing.add(
+                new Shape.Wire(x, y, wire.x2(), wire.y2(), wire.width(), wire.tint(), dotted)
+                        .through(new Shape.Wire.HorizontalRun(x + 1, cardX - END_BEND, y)));
+    }
+
+    /// @param y of the line
+    /// @return the box around the signs
+    Box draw(DrawingBuilder drawing, Palette palette, double y) {
+        Kind kind = exchange.kind();
+        Box records = cells == null ? null : drawCells(drawing, palette, cells, y);
+        if (again.isShown()) {
+            Box box = centred(again, y - above());
+            boolean asks = kind == Kind.METADATA;
+            Ink ink = asks ? exchange.answerInk() : Ink.hueText(hue);
+            again.draw(drawing, box, ink, false);
+            sign(
+                    drawing,
+                    asks ? Sign.METADATA : Sign.SENT_AGAIN,
+                    again,
+                    records == null ? box : box.union(records),
+                    ink);
+        }
+        double top = y + half();
+        Box stop = null;
+        if (kind.stopsRequest()) {
+            Box bar = LineMarks.barAt(barX(), y, REQUEST_BAR);
+            LineMarks.bar(drawing, bar, exchange.barrierInk());
+            stop = records == null ? bar : bar.union(records);
+        } else if (kind.stopsAnswer()) {
+            stop = drawStoppedAnswer(drawing, top);
+        } else if (answer.isShown()) {
+            Box box = answer.at(answerX(), top);
+            Tint tint = Tint.of(exchange.answerInk());
+            if (kind != Kind.WAITING) {
+                arrow(drawing, box.x() - TIP + 2, box.centreY(), tint);
+            }
+            answer.draw(drawing, box, exchange.answerInk(), kind != Kind.WAITING);
+            sign(drawing, Sign.ANSWER, answer, box, exchange.answerInk());
+        }
+        if (stop != null) {
+            boolean isPause = kind == Kind.THROTTLED;
+            Ink ink = exchange.barrierInk();
+            if (barrier.isShown()) {
+                double x = Math.min(stop.centreX() - barrier.width() / 2, right - barrier.width());
+                Box words = barrier.at(Math.max(left + AIR, x), top + answerHeight());
+                barrier.draw(drawing, words, ink, true);
+                stop = stop.union(words);
+            }
+            sign(drawing, isPause ? Sign.THROTTLED : Sign.BARRIER, barrier, stop, ink);
+        }
+        return new Box(left, y - above(), right - left, above() + below());
+    }
+
+    private Box drawCells(DrawingBuilder drawing, Palette palette, RecordStrip strip, double y) {
+        Kind kind = exchange.kind();
+        double x =
+                kind.stopsRequest()
+                        ? barX() - CLEAR - strip.width()
+                        : Math.min(centre() - strip.width() / 2, right - strip.width());
+        boolean isTaken = kind != Kind.REFUSED && kind != Kind.REQUEST_LOST;
+        return strip.draw(drawing, palette, x, y, hue, isTaken);
+    }
+
+    /// The answer comes from the right, and ends at a barrier.
+    private Box drawStoppedAnswer(DrawingBuilder drawing, double top) {
+        double y = Math.round(top + (answerHeight() - AIR) / 2);
+        double x = answer.isShown() ? answerX() : centre() + TIP / 2;
+        Box bar = LineMarks.barAt(x - TIP, y, ANSWER_BAR);
+        Tint tint = Tint.of(answer.isShown() ? exchange.answerInk() : Ink.FAINT);
+        arrow(drawing, bar.right() + 2, y, tint);
+        LineMarks.bar(drawing, bar, exchange.barrierInk());
+        if (!answer.isShown()) {
+            return bar;
+        }
+        Box box = answer.at(x, y - answer.height() / 2);
+        answer.draw(drawing, box, exchange.answerInk(), false);
+        return bar.union(box);
+    }
+
+    /// An answer begins at its broker's card. Beside another card it has only a short arrow.
+    private void arrow(DrawingBuilder drawing, double toX, double y, Tint tint) {
+        boolean isBeside = card.contains(right + END_BEND + 1, y);
+        LineMarks.arrow(drawing, isBeside ? card.x() : toX + 2 * TIP, toX, y, tint);
+    }
+
+    private double answerX() {
+        return Math.min(centre() - (answer.width() - TIP) / 2, right - answer.width());
+    }
+
+    private Box centred(WrappedPill pill, double top) {
+        return pill.at(Math.min(centre() - pill.width() / 2, right - pill.width()), top);
+    }
+
+    private void sign(DrawingBuilder drawing, Sign sign, WrappedPill words, Box box, Ink ink) {
+        SignMeaning meaning = SignMeaning.of(sign, ink, exchange.subjects());
+        drawing.sign(exchange.id(sign.word()), words.text(), box, meaning);
+    }
+}

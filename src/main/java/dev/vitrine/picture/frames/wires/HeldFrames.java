@@ -1,0 +1,543 @@
+package dev.vitrine.picture.frames.wires;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.fault.Fault;
+import dev.vitrine.fault.Links;
+import dev.vitrine.picture.frames.geometry.StageGeometry;
+import dev.vitrine.picture.frames.wires.LinkPath.Point;
+import dev.vitrine.picture.frames.wires.LinkPaths.Ends;
+import dev.vitrine.picture.scene.Exchange;
+import dev.vitrine.picture.scene.Replication;
+import dev.vitrine.picture.scene.StageOptions;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.DrawingInput;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.TakenPlaces;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.picture.words.FrameText;
+import dev.vitrine.projection.snapshot.FrameTraffic;
+import dev.vitrine.projection.snapshot.FrameTraffic.Held;
+import dev.vitrine.projection.snapshot.FrameTraffic.Swallowed;
+import dev.vitrine.projection.snapshot.Snapshot.NodeView;
+import dev.vitrine.projection.snapshot.Subject;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Draws held, delayed and dropped frames at their places on the wires.
+///
+/// ```text
+/// held      a ring with two bars, near the node at which it waits
+/// delayed   a ring with clock hands that moves on as time passes
+/// queue     one ring behind the other; a number for those that do not fit
+/// dropped   a crossed ring for a moment
+/// ```
+///
+/// An arrowhead at each ring shows its direction. Frames without a wire on the stage, such as those
+/// of a client without a name yet, are counted at the card of the broker at which they wait.
+///
+/// @param lines as they were drawn
+/// @param nodes in the order of their cards
+public record HeldFrames(
+        LinkLines lines,
+        StageGeometry geometry,
+        List<NodeView> nodes,
+        @Nullable Subject selection) {
+    private static final double RADIUS = 7;
+    private static final double SPACING = 24;
+    private static final double PEN = 1.6;
+
+    /// From an end of the wire to the centre of the nearest ring.
+    private static final double MARGIN = 15;
+
+    /// Where a held frame is drawn, as a share of the way: at the receiver or at the sender.
+    private static final double AT_RECEIVER = 0.8;
+
+    private static final double AT_SENDER = 0.5;
+
+    private static final double COUNT_HEIGHT = 17;
+    private static final double LABEL_AIR = 5;
+
+    /// What the buttons of a card take at its right.
+    private static final double BUTTONS = 106;
+
+    /// How long a dropped frame is shown.
+    private static final long SWALLOWED_MS = 3_000;
+
+    /// The frame of the in-sync replicas reaches this far into the gap beside the brokers.
+    private static final double FRAME_AIR = 5;
+
+    /// Frames that the tip of a count names.
+    private static final int LISTED_MAX = 8;
+
+    /// The distance between two places to try for a dropped frame.
+    private static final double SWALLOWED_STEP = 0.05;
+
+    private static final Tint ON = Tint.of(Ink.STAGE);
+
+    /// How many there are in all: `49 messages held, 1 delayed`, or `49 held, 1 delayed` in
+    /// `brief`; empty for none.
+    public static String summary(FrameTraffic traffic, boolean brief) {
+        long held = traffic.waiting().stream().filter(Held::isHeld).count();
+        long delayed = traffic.waiting().size() - held;
+        List<String> parts = new ArrayList<>();
+        if (held > 0) {
+            parts.add(say("%s held", brief ? Long.toString(held) : messages(held)));
+        }
+        if (delayed > 0) {
+            parts.add(
+                    say(
+                            "%s delayed",
+                            brief || held > 0 ? Long.toString(delayed) : messages(delayed)));
+        }
+        if (traffic.more() > 0) {
+            parts.add(say("%s more", traffic.more()));
+        }
+        return String.join(", ", parts);
+    }
+
+    private static String messages(long count) {
+        return say("%s {message|messages}", count);
+    }
+
+    /// @param taken for this frame
+    public void draw(
+            DrawingBuilder drawing, DrawingInput input, StageOptions options, TakenPlaces taken) {
+        FrameTraffic traffic = input.snapshot().traffic();
+        List<Swallowed> swallowed =
+                traffic.swallowed().stream()
+                        .filter(each -> input.nowMs() - each.atMs() < SWALLOWED_MS)
+                        .filter(each ->
+                                !Exchange.isProduce(each.frame())
+                                        || !hasSign(each.frame(), options))
+                        .toList();
+        List<Held> waiting =
+                traffic.waiting().stream()
+                        .filter(each -> isShown(each, traffic, options))
+                        .filter(each -> !each.isHeld() || !hasSign(each, options))
+                        .toList();
+        if (!waiting.isEmpty() || !swallowed.isEmpty()) {
+            new Layer(drawing, input, waiting, swallowed, options.isLesson(), taken).draw();
+        }
+    }
+
+    /// Whether [LineSigns] shows what happens to a frame.
+    private static boolean hasSign(Held frame, StageOptions options) {
+        return !options.showsInternals() && !frame.client().isEmpty();
+    }
+
+    /// A lesson stops the time while the student reads. That is no fault, and has no sign.
+    private static boolean isShown(Held frame, FrameTraffic traffic, StageOptions options) {
+        if (options.isLesson() && Replication.isHeldCopy(frame)) {
+            // The follower has a barrier.
+            return false;
+        }
+        if (!options.isLesson() || !traffic.paused() || !frame.isHeld()) {
+            return true;
+        }
+        Links holds = traffic.faults();
+        return Stream.of(frame, traffic.first(frame))
+                .filter(Objects::nonNull)
+                .anyMatch(
+                        it -> holds.isHeld(it.apiKey(), it.asker(), it.asked(), it.toController()));
+    }
+
+    /// Counts the waiting frames on the top edge of each node's card.
+    ///
+    /// @param cards one for each node
+    public static void countAt(
+            DrawingBuilder drawing, FrameTraffic traffic, List<NodeView> nodes, List<Box> cards) {
+        for (int i = 0; i < nodes.size(); i++) {
+            int node = nodes.get(i).id();
+            List<Held> frames =
+                    traffic.waiting().stream().filter(each -> each.node() == node).toList();
+            if (!frames.isEmpty()) {
+                Box card = cards.get(i);
+                String whole = say("%s waiting", messages(frames.size()));
+                boolean fits = drawing.badgeWidth(whole, TextStyle.SMALL_STRONG) <= card.width();
+                String words = fits ? whole : Integer.toString(frames.size());
+                double width = drawing.badgeWidth(words, TextStyle.SMALL_STRONG);
+                Box box =
+                        new Box(
+                                Math.round(card.centreX() - width / 2),
+                                card.y() - COUNT_HEIGHT + LABEL_AIR,
+                                width,
+                                COUNT_HEIGHT);
+                badge(drawing, box, "frames-at-" + node, words, frames);
+            }
+        }
+    }
+
+    private static void badge(
+            DrawingBuilder drawing, Box box, String id, String words, List<Held> frames) {
+        drawing.badge(
+                box.x(),
+                box.centreY(),
+                COUNT_HEIGHT,
+                words,
+                TextStyle.SMALL_STRONG,
+                Ink.WARNING_TEXT,
+                ON,
+                Tint.of(Ink.WARNING),
+                Shape.Dash.SOLID);
+        drawing.add(
+                new DrawnElement(
+                        id,
+                        DrawnElement.Role.NOTE,
+                        words,
+                        "WAITING",
+                        listed(frames),
+                        box,
+                        new Subject.OfFrame(frames.getFirst().frame())));
+    }
+
+    private static String listed(List<Held> frames) {
+        String first =
+                frames.stream()
+                        .limit(LISTED_MAX)
+                        .map(FrameText::line)
+                        .collect(Collectors.joining("\n"));
+        int more = frames.size() - LISTED_MAX;
+        return first + (more > 0 ? "\n" + say("and %s more", more) : "");
+    }
+
+    /// A single drawing.
+    private final class Layer {
+        private final DrawingBuilder drawing;
+        private final DrawingInput input;
+        private final FrameTraffic traffic;
+        private final List<Swallowed> swallowed;
+        private final Map<Ends, List<Held>> queues = new LinkedHashMap<>();
+        private final LinkPaths paths;
+        private final boolean isLesson;
+        private final TakenPlaces taken;
+
+        /// Frames without a place on a wire, by the broker at which they wait.
+        private final Map<Integer, List<Held>> without = new TreeMap<>();
+
+        /// They come last, so that they keep away from all rings and lines.
+        private final List<Runnable> labels = new ArrayList<>();
+
+        Layer(
+                DrawingBuilder drawing,
+                DrawingInput input,
+                List<Held> waiting,
+                List<Swallowed> swallowed,
+                boolean isLesson,
+                TakenPlaces taken) {
+            this.taken = taken;
+            this.isLesson = isLesson;
+            this.drawing = drawing;
+            this.input = input;
+            this.traffic = input.snapshot().traffic();
+            this.swallowed = swallowed;
+            for (Held each : waiting) {
+                queues.computeIfAbsent(Ends.of(each, lines), _ -> new ArrayList<>()).add(each);
+            }
+            Set<Ends> all = new HashSet<>(queues.keySet());
+            swallowed.forEach(each -> all.add(Ends.of(each.frame(), lines)));
+            this.paths = new LinkPaths(drawing, lines, geometry, nodes, all);
+        }
+
+        void draw() {
+            queues.forEach((ends, frames) -> {
+                LinkPath path = paths.between(ends);
+                if (path == null) {
+                    frames.forEach(this::leaveAtCard);
+                } else {
+                    queue(path, ends, frames);
+                }
+            });
+            without.forEach(this::atCard);
+            swallowed.forEach(this::swallowed);
+            labels.forEach(Runnable::run);
+        }
+
+        private void leaveAtCard(Held frame) {
+            without.computeIfAbsent(frame.node(), _ -> new ArrayList<>()).add(frame);
+        }
+
+        /// A dropped frame is shown for a moment, so that the user sees why the request failed.
+        private void swallowed(Swallowed each) {
+            Held frame = each.frame();
+            LinkPath path = paths.between(Ends.of(frame, lines));
+            if (path == null) {
+                return;
+            }
+            double share = AT_SENDER;
+            while (share > 0 && !isSeenAt(path.at(share))) {
+                share -= SWALLOWED_STEP;
+            }
+            if (share <= 0) {
+                return;
+            }
+            Point at = path.at(share);
+            Box box = around(at, RADIUS + 2);
+            Tint ink = Tint.of(Ink.DANGER_TEXT);
+            double x = at.x();
+            double y = at.y();
+            drawing.add(new Shape.Ring(x, y, RADIUS, PEN, ink, ON));
+            drawing.add(new Shape.Line(x - 3, y - 3, x + 3, y + 3, PEN, ink));
+            drawing.add(new Shape.Line(x - 3, y + 3, x + 3, y - 3, PEN, ink));
+            taken.reserve(box);
+            labels.add(() -> write(say("dropped"), at, TextStyle.SMALL_STRONG, Ink.DANGER_TEXT));
+            drawing.add(
+                    new DrawnElement(
+                            "swallowed-" + frame.frame(),
+                            DrawnElement.Role.NOTE,
+                            FrameText.title(frame),
+                            "SWALLOWED",
+                            say(
+                                    each.byHand()
+                                            ? "%s\n"
+                                                    + "dropped on request: both ends see a broken"
+                                                    + " connection"
+                                            : "%s\n"
+                                                  + "dropped by a fault on this link: both ends see"
+                                                  + " a broken connection",
+                                    FrameText.line(frame)),
+                            box,
+                            new Subject.OfNode(frame.node())));
+        }
+
+        private boolean isSeenAt(Point at) {
+            Box box = around(at, RADIUS + 2);
+            return taken.hasOnlyLines(box) && isInGap(box);
+        }
+
+        // ---- a queue ---------------------------------------------------------------------------
+
+        private void queue(LinkPath path, Ends ends, List<Held> frames) {
+            List<Held> ordered = new ArrayList<>(frames);
+            ordered.sort(
+                    Comparator.comparingDouble((Held each) -> -preferredShare(each))
+                            .thenComparingLong(Held::frame));
+            double margin = Math.min(0.5, MARGIN / path.length());
+            double step = SPACING / path.length();
+            double last = Double.POSITIVE_INFINITY;
+            Point head = null;
+            for (int i = 0; i < ordered.size(); i++) {
+                Held frame = ordered.get(i);
+                boolean isLast = i == ordered.size() - 1;
+                double share =
+                        free(
+                                path,
+                                Math.min(preferredShare(frame), last - step),
+                                margin,
+                                step,
+                                isLast);
+                if (Double.isNaN(share)) {
+                    more(path, ends, ordered.subList(i, ordered.size()), last, margin, step);
+                    break;
+                }
+                Point at = path.at(share);
+                Point ahead = path.at(Math.min(1, share + step / 8));
+                ring(frame, at, ahead);
+                last = share;
+                head = head == null ? at : head;
+            }
+            if (head != null) {
+                name(ordered.getFirst(), head);
+            }
+        }
+
+        /// The nearest free place at or behind one; NaN when there is none.
+        ///
+        /// @param isLast otherwise a count must fit behind it
+        private double free(
+                LinkPath path, double preferredShare, double margin, double step, boolean isLast) {
+            double least = margin + (isLast ? 0 : step * 1.4);
+            double first = Math.min(preferredShare, 1 - margin);
+            for (double share = first; share >= least - 1e-9; share -= step / 4) {
+                if (taken.hasOnlyLines(around(path.at(share), RADIUS + 2))) {
+                    return share;
+                }
+            }
+            return Double.NaN;
+        }
+
+        private static Box around(Point at, double reach) {
+            return Box.around(at.x(), at.y(), at.x(), at.y(), reach);
+        }
+
+        /// How far along a frame is.
+        private double preferredShare(Held frame) {
+            if (frame.isHeld() || frame.untilMs() <= frame.sinceMs()) {
+                return frame.node() == frame.to() ? AT_RECEIVER : AT_SENDER;
+            }
+            double gone = input.nowMs() - frame.sinceMs();
+            return Math.clamp(gone / (frame.untilMs() - frame.sinceMs()), 0, 1);
+        }
+
+        private void ring(Held frame, Point at, Point ahead) {
+            boolean selected = new Subject.OfFrame(frame.frame()).equals(selection);
+            Tint ink = Tint.of(frame.isHeld() ? Ink.WARNING_TEXT : Ink.TEXT);
+            double x = at.x();
+            double y = at.y();
+            if (selected) {
+                drawing.add(
+                        new Shape.Ring(
+                                x, y, RADIUS + 4, 2, Tint.of(Ink.ACCENT), Tint.of(Ink.STAGE)));
+            }
+            drawing.add(new Shape.Ring(x, y, RADIUS, PEN, ink, ON));
+            String state;
+            if (frame.isHeld()) {
+                state = "HELD";
+                drawing.add(new Shape.Line(x - 2, y - 3, x - 2, y + 3, 2, ink));
+                drawing.add(new Shape.Line(x + 2, y - 3, x + 2, y + 3, 2, ink));
+            } else {
+                state = "DELAYED";
+                drawing.add(new Shape.Line(x, y - 4.5, x, y, PEN, ink));
+                drawing.add(new Shape.Line(x, y, x + 3.2, y + 1.8, PEN, ink));
+            }
+            point(at, ahead, ink);
+            Box box = around(at, RADIUS + 2);
+            taken.reserve(box);
+            drawing.add(
+                    new DrawnElement(
+                            "frame-" + frame.frame(),
+                            DrawnElement.Role.NOTE,
+                            FrameText.title(frame),
+                            state,
+                            FrameText.tip(frame, traffic, input.nowMs()),
+                            box,
+                            new Subject.OfFrame(frame.frame())));
+        }
+
+        /// An arrowhead before the ring.
+        private void point(Point at, Point ahead, Tint ink) {
+            double length = Math.hypot(ahead.x() - at.x(), ahead.y() - at.y());
+            if (length < 1e-6) {
+                return;
+            }
+            double dx = (ahead.x() - at.x()) / length;
+            double dy = (ahead.y() - at.y()) / length;
+            double tip = RADIUS + 5.5;
+            double foot = RADIUS + 2.5;
+            double half = 3;
+            drawing.add(
+                    new Shape.Path(
+                            List.of(
+                                    at.x() + dx * foot - dy * half,
+                                    at.x() + dx * tip,
+                                    at.x() + dx * foot + dy * half),
+                            List.of(
+                                    at.y() + dy * foot + dx * half,
+                                    at.y() + dy * tip,
+                                    at.y() + dy * foot - dx * half),
+                            PEN,
+                            ink,
+                            Shape.Dash.SOLID));
+        }
+
+        /// The API of a queue's first frame, if there is free room.
+        private void name(Held frame, Point at) {
+            labels.add(() -> write(Fault.apiName(frame.apiKey()), at, TextStyle.SMALL, Ink.TEXT));
+        }
+
+        /// Above, below or beside a ring.
+        private void write(String text, Point at, TextStyle style, Ink ink) {
+            double width = drawing.width(text, style);
+            double height = style.height();
+            double reach = RADIUS + LABEL_AIR;
+            Stream.of(
+                            new Box(at.x() - width / 2, at.y() - reach - height, width, height),
+                            new Box(at.x() - width / 2, at.y() + reach, width, height),
+                            new Box(at.x() + reach, at.y() - height / 2, width, height),
+                            new Box(at.x() - reach - width, at.y() - height / 2, width, height))
+                    .filter(box -> isInGap(box.inset(-FRAME_AIR)) && taken.isFree(box))
+                    .findFirst()
+                    .ifPresent(box -> drawing.label(box.x(), box.centreY(), text, style, ink, ON));
+        }
+
+        /// Whether it lies between the columns.
+        private boolean isInGap(Box box) {
+            boolean isLeft =
+                    box.x() >= geometry.clients().right() + 2
+                            && box.right() <= geometry.brokers().x() - 2;
+            boolean isRight =
+                    box.x() >= geometry.brokers().right() + 2
+                            && box.right() <= geometry.groups().x() - 2;
+            return box.y() >= 0 && box.bottom() <= geometry.legend().y() && (isLeft || isRight);
+        }
+
+        /// The number of frames that do not fit, at the end of their queue.
+        private void more(
+                LinkPath path,
+                Ends ends,
+                List<Held> rest,
+                double last,
+                double margin,
+                double step) {
+            double from = Math.min(last - step * 1.2, 1 - margin);
+            double share = Math.max(margin, Double.isInfinite(last) ? 0.5 : from);
+            String words = "+" + rest.size();
+            double width = drawing.badgeWidth(words, TextStyle.SMALL_STRONG);
+            Point at = path.at(share);
+            Box box =
+                    new Box(
+                            Math.round(at.x() - width / 2),
+                            Math.round(at.y() - COUNT_HEIGHT / 2),
+                            width,
+                            COUNT_HEIGHT);
+            if (taken.hasOnlyLines(box) && isInGap(box)) {
+                count(box, "frames-" + key(ends), words, rest);
+            } else {
+                rest.forEach(this::leaveAtCard);
+            }
+        }
+
+        private static String key(Ends ends) {
+            return ends.from() + "-" + ends.to() + "-" + ends.client();
+        }
+
+        private void count(Box box, String id, String words, List<Held> frames) {
+            badge(drawing, box, id, words, frames);
+            taken.reserve(box);
+        }
+
+        /// Frames without a wire, counted at a card.
+        private void atCard(int node, List<Held> frames) {
+            Box card = paths.card(node);
+            if (card == null) {
+                return;
+            }
+            // A student would take a message for a record.
+            String words =
+                    isLesson
+                            ? say("%s waiting in the network", frames.size())
+                            : say("%s waiting", messages(frames.size()));
+            // The words of the in-sync frame stand on the left half of the same edge.
+            double room = card.width() / 2 - BUTTONS - SPACING;
+            boolean isTight = drawing.badgeWidth(words, TextStyle.SMALL_STRONG) > room;
+            if (isTight) {
+                words = say("%s waiting", frames.size());
+            }
+            double width = drawing.badgeWidth(words, TextStyle.SMALL_STRONG);
+            double y = card.y() - (isTight ? LABEL_AIR : 1);
+            Box box =
+                    new Box(
+                            Math.round(card.right() - width - (isTight ? 0 : BUTTONS)),
+                            Math.round(y - COUNT_HEIGHT / 2),
+                            width,
+                            COUNT_HEIGHT);
+            count(box, "frames-at-" + node, words, frames);
+        }
+    }
+}

@@ -1,0 +1,85 @@
+package dev.vitrine.picture.frames.wires;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.picture.frames.grid.GridWires;
+import dev.vitrine.picture.frames.parts.RecordStrip;
+import dev.vitrine.picture.logs.RecordText;
+import dev.vitrine.picture.scene.Exchange;
+import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.Palette;
+import dev.vitrine.picture.shapes.TakenPlaces;
+import dev.vitrine.projection.snapshot.Delivery;
+
+import java.util.Collections;
+import java.util.List;
+
+/// Draws the records and answers that a fault holds in the grid, and refusals: on the lane of their
+/// row, before a barrier.
+public record HeldOnLanes(
+        DrawingBuilder drawing, StageContent content, GridWires wires, TakenPlaces taken) {
+    private static final double AIR = 10;
+
+    public void draw(Palette palette) {
+        for (Exchange each : Exchange.of(content)) {
+            TopicPartition id =
+                    each.partitions().size() == 1
+                            ? each.partitions().getFirst()
+                            : new TopicPartition(each.producer().topic(), 0);
+            Box lane = wires.entrance(id, RecordStrip.HEIGHT);
+            if (lane != null
+                    && (each.kind() == Exchange.Kind.ANSWER_HELD
+                            || each.kind() == Exchange.Kind.REFUSED)
+                    && each.partitions().equals(List.of(id))) {
+                answer(each, lane);
+            }
+            if (lane == null
+                    || !each.kind().stopsRequest()
+                    || each.kind().isBroken()
+                    || !each.showsRecords(content)) {
+                continue;
+            }
+            Delivery delivery = each.producer().delivery();
+            List<String> names = delivery.first().stream().map(RecordText::onCell).toList();
+            double barX = lane.right() - AIR;
+            RecordStrip strip =
+                    each.holdsBatches(content.options())
+                            ? RecordStrip.of(
+                                    drawing,
+                                    Collections.nCopies(RecordStrip.CELLS_MAX, say("batch")),
+                                    each.held(),
+                                    lane.width() - AIR)
+                            : RecordStrip.of(
+                                    drawing, names, delivery.records(), lane.width() - AIR);
+            double x = barX - AIR / 2 - strip.width();
+            if (x >= lane.x() - AIR && taken.hasNoText(lane)) {
+                strip.draw(drawing, palette, x, lane.centreY(), content.hue(id), true);
+                LineMarks.bar(
+                        drawing,
+                        LineMarks.barAt(barX, lane.centreY(), lane.height() + AIR),
+                        each.barrierInk());
+            }
+        }
+    }
+
+    /// It comes from the right. Only a held one has a barrier: a refused request has reached its
+    /// leader.
+    private void answer(Exchange exchange, Box lane) {
+        boolean isRefused = exchange.kind() == Exchange.Kind.REFUSED;
+        String word = isRefused ? say("refused") : exchange.answer(content.options());
+        String text = "← " + word;
+        double width = drawing.pillWidth(text);
+        // A refusal has arrived. Beside the first broker it would seem to come from there.
+        double left = isRefused ? lane.x() + AIR / 2 : lane.right() - width - AIR;
+        if (!word.isEmpty() && width + AIR + AIR / 2 <= lane.width() && taken.hasNoText(lane)) {
+            drawing.pill(left + width / 2, lane.centreY(), text, exchange.answerInk(), true);
+            if (!isRefused) {
+                Box bar = LineMarks.barAt(left - AIR / 2, lane.centreY(), lane.height());
+                LineMarks.bar(drawing, bar, exchange.barrierInk());
+            }
+        }
+    }
+}

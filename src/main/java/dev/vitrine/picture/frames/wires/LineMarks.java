@@ -1,0 +1,41 @@
+package dev.vitrine.picture.frames.wires;
+
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.Tint;
+
+import java.util.List;
+
+/// The barrier and the arrowhead on a line between a client and a broker.
+final class LineMarks {
+    static final double BAR_WIDTH = 6;
+    static final double PEN = 2;
+
+    private static final double ARROW = 5;
+
+    private LineMarks() {}
+
+    static Box barAt(double x, double y, double height) {
+        return new Box(
+                Math.round(x - BAR_WIDTH / 2), Math.round(y - height / 2), BAR_WIDTH, height);
+    }
+
+    static void bar(DrawingBuilder drawing, Box box, Ink ink) {
+        drawing.add(new Shape.Plate(box, BAR_WIDTH / 2, Tint.of(ink), null, 0, Shape.Dash.SOLID));
+    }
+
+    /// A horizontal line with an arrowhead at `toX`.
+    static void arrow(DrawingBuilder drawing, double fromX, double toX, double y, Tint tint) {
+        double foot = toX + Math.copySign(ARROW, fromX - toX);
+        drawing.add(new Shape.Line(fromX, y, toX, y, PEN, tint));
+        drawing.add(
+                new Shape.Path(
+                        List.of(foot, toX, foot),
+                        List.of(y - ARROW, y, y + ARROW),
+                        PEN,
+                        tint,
+                        Shape.Dash.SOLID));
+    }
+}

@@ -1,0 +1,44 @@
+package dev.vitrine.picture.frames.wires;
+
+import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.Palette;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.TakenPlaces;
+import dev.vitrine.picture.signs.rules.UsualAnswer;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+
+import java.util.List;
+
+/// Draws the signs on the lines between clients and brokers: an [ExchangeLane] for each unusual
+/// request of a producer, the [AnswerNote] of the other producers, and [RequestBarriers].
+public final class LineSigns {
+    private LineSigns() {}
+
+    /// @param lines as they were drawn
+    public static void draw(
+            DrawingBuilder drawing,
+            Palette palette,
+            StageContent content,
+            LinkLines lines,
+            TakenPlaces taken) {
+        if (content.options().showsInternals()) {
+            return;
+        }
+        lines.lanes().forEach(each -> each.lane().draw(drawing, palette, each.y()));
+        new RequestBarriers(drawing, content, lines, taken).draw();
+        for (ClientView client : content.left()) {
+            List<Shape.Wire> wires = lines.ofProducer(client.name());
+            boolean hasLane =
+                    lines.lanes().stream()
+                            .map(each -> each.lane().exchange().producer().name())
+                            .anyMatch(client.name()::equals);
+            if (!hasLane && !wires.isEmpty()) {
+                UsualAnswer.of(content, client)
+                        .ifPresent(note ->
+                                AnswerNote.draw(
+                                        drawing, note, wires.getFirst(), lines.leftGap(), taken));
+            }
+        }
+    }
+}

@@ -1,0 +1,562 @@
+package dev.vitrine.picture.frames.wires;
+
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.picture.frames.cards.BrokerCards;
+import dev.vitrine.picture.frames.cards.CopyLines;
+import dev.vitrine.picture.frames.geometry.RowMeasures;
+import dev.vitrine.picture.frames.geometry.StageGeometry;
+import dev.vitrine.picture.frames.parts.ClientPlaces;
+import dev.vitrine.picture.scene.Addresses;
+import dev.vitrine.picture.scene.Exchange;
+import dev.vitrine.picture.scene.Highlight;
+import dev.vitrine.picture.scene.PartitionUse;
+import dev.vitrine.picture.scene.Pipeline;
+import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StepNeeds;
+import dev.vitrine.picture.scene.ZoomLevel;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.Route;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.projection.snapshot.RequestApi;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Snapshot.GroupView;
+import dev.vitrine.projection.snapshot.Snapshot.Link;
+import dev.vitrine.projection.snapshot.Snapshot.MemberView;
+import dev.vitrine.projection.snapshot.Snapshot.Message;
+import dev.vitrine.projection.snapshot.Snapshot.NodeView;
+import dev.vitrine.projection.snapshot.Subject;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/// Draws the connections between clients and brokers as curves: one for each partition that a
+/// client uses, or with the internals one for the requests that it really sends.
+public final class LinkLines implements Routes {
+    /// Coloured wires between a client and a broker; for more partitions there is one grey wire.
+    private static final int PARTITIONS_MAX = 3;
+
+    /// How long a broken wire to a stopped broker is shown.
+    private static final long BROKEN_MS = 12_000;
+
+    /// The client must have used the broker within this time before it stopped.
+    private static final long BROKEN_FRESH_MS = 5_000;
+
+    private static final double WIDTH = 1.5;
+    private static final double WIDTH_MAX = 3;
+
+    /// Rounds widths, so that a wire is not repainted after every request.
+    private static final double WIDTH_STEP = 0.25;
+
+    private static final double SHARE = 0.42;
+
+    /// The wires for the partitions in use are few, and all of the same width.
+    private static final double USE_WIDTH = 2;
+
+    private static final double USE_SHARE = 0.85;
+
+    /// Keeps the wire of a consumer that writes apart from those of the partition's readers.
+    private static final double ABOVE_READERS = 14;
+
+    private static final Tint BROKEN = Tint.mix(Ink.DANGER, 0.5, Ink.STAGE);
+
+    private static final Set<RequestApi> READERS_APIS =
+            Set.of(
+                    RequestApi.FETCH,
+                    RequestApi.SHARE_FETCH,
+                    RequestApi.SHARE_ACKNOWLEDGE,
+                    RequestApi.SHARE_GROUP_HEARTBEAT,
+                    RequestApi.LIST_OFFSETS,
+                    RequestApi.OFFSET_FOR_LEADER_EPOCH,
+                    RequestApi.OFFSET_FETCH,
+                    RequestApi.OFFSET_COMMIT,
+                    RequestApi.JOIN_GROUP,
+                    RequestApi.SYNC_GROUP,
+                    RequestApi.HEARTBEAT,
+                    RequestApi.LEAVE_GROUP,
+                    RequestApi.CONSUMER_GROUP_HEARTBEAT);
+
+    private final DrawingBuilder drawing;
+    private final StageContent content;
+    private final StageGeometry geometry;
+    private final BrokerCards brokers;
+    private final ClientPlaces places;
+    private final Highlight highlight;
+    private final Map<Key, Shape.Wire> wires = new LinkedHashMap<>();
+    private List<ExchangeLanes.Placed> lanes = List.of();
+
+    /// A wire between a client and a broker, for one partition; null for all others.
+    private record Key(String client, int node, boolean toBroker, @Nullable TopicPartition id) {}
+
+    private record Stroke(double width, Tint tint, Shape.Dash dash) {}
+
+    public LinkLines(
+            DrawingBuilder drawing,
+            StageContent content,
+            StageGeometry geometry,
+            BrokerCards brokers,
+            ClientPlaces places,
+            Highlight highlight) {
+        this.drawing = drawing;
+        this.content = content;
+        this.geometry = geometry;
+        this.brokers = brokers;
+        this.places = places;
+        this.highlight = highlight;
+    }
+
+    public void draw() {
+        if (!content.options().showsInternals()) {
+            useWires();
+            return;
+        }
+
+        for (ClientView client : content.left()) {
+            Box box = places.left(client.name());
+            if (box != null) {
+                leftWires(client, box);
+            }
+        }
+        for (GroupView group : content.groups()) {
+            groupWires(group);
+        }
+        for (ClientView client : content.right()) {
+            Box box = places.reader(client.name());
+            if (box != null && client.isHere()) {
+                for (Link link : client.links()) {
+                    readWires(client.name(), link, link.fetched(), box);
+                }
+            }
+        }
+        Message request = highlight.request();
+        Shape.Wire way = request == null ? null : wireOf(request);
+        if (way != null) {
+            drawing.add(way.in(Tint.of(Ink.ACCENT), way.width() + 1));
+        }
+    }
+
+    /// One wire for each partition that a client uses. A lane replaces those to its broker.
+    private void useWires() {
+        lanes = ExchangeLanes.place(drawing, content, geometry, brokers, places);
+        lanes.forEach(this::laneWire);
+        List<PartitionUse> uses = PartitionUse.of(content);
+        content.pipelines().forEach(this::pipelineWires);
+        for (ClientView client : content.left()) {
+            new Addresses(content, client)
+                    .bootstrap()
+                    .filter(NodeView::isUp)
+                    .map(broker -> toHeader(client.name(), broker.id(), true))
+                    .ifPresent(wire -> drawing.add(wire.in(Tint.of(Ink.ACCENT), USE_WIDTH)));
+        }
+        for (PartitionUse use : uses) {
+            Box card = brokers.card(use.node());
+            NodeView node = content.snapshot().node(use.node());
+            Box box = use.writes() ? places.left(use.client()) : places.reader(use.client());
+            boolean hasLane = use.writes() && hasLane(use.client(), use.node());
+            if (card == null
+                    || node == null
+                    || box == null
+                    || hasLane
+                    || (use.writes() && givesWay(use.client()))
+                    || Exchange.isDenied(content, use.client(), use.id().topic())) {
+                continue;
+            }
+            double y = StageGeometry.clamp(meanY(uses, use), box.y() + 12, box.bottom() - 12);
+            Stroke stroke =
+                    node.isUp()
+                            ? new Stroke(USE_WIDTH, hueTint(use.id(), USE_SHARE), Shape.Dash.SOLID)
+                            : new Stroke(USE_WIDTH, BROKEN, Shape.Dash.DASHED);
+            put(new Key(use.client(), use.node(), use.writes(), use.id()), box, y, card, stroke);
+        }
+    }
+
+    /// A consumer that writes has its card at the right, so these wires point to the left.
+    private void pipelineWires(Pipeline pipeline) {
+        Box box = places.reader(pipeline.reader().name());
+        for (PartitionUse use : PartitionUse.ofProducer(content, pipeline.writer())) {
+            Box card = brokers.card(use.node());
+            if (box == null
+                    || card == null
+                    || !pipeline.reader().isHere()
+                    || !content.isUp(use.node())) {
+                continue;
+            }
+            double end = brokers.wireY(use.node(), use.id()) - ABOVE_READERS;
+            double y = StageGeometry.clamp(end, box.centreY(), box.bottom() - 12);
+            Stroke stroke = new Stroke(USE_WIDTH, hueTint(use.id(), USE_SHARE), Shape.Dash.SOLID);
+            Shape.Wire wire =
+                    new Shape.Wire(
+                            card.right(), end, box.x(), y, USE_WIDTH, stroke.tint(), stroke.dash());
+            drawing.add(pastOthers(card, wire));
+            LineMarks.arrow(drawing, card.right() + 6, card.right() + 1, end, stroke.tint());
+            wires.put(
+                    new Key(use.client(), use.node(), true, use.id()),
+                    new Shape.Wire(
+                            box.x(),
+                            y,
+                            card.right(),
+                            end,
+                            USE_WIDTH,
+                            stroke.tint(),
+                            stroke.dash()));
+        }
+    }
+
+    /// The wires of a producer that has no part in the step would cross the lanes of the others.
+    private boolean givesWay(String producer) {
+        StepNeeds needs = content.needs();
+        ClientView view = content.snapshot().client(producer);
+        return needs != null
+                && !needs.now().isEmpty()
+                && !needs.now().contains(new Subject.OfClient(producer))
+                && lanes.stream()
+                        .anyMatch(
+                                each -> !each.lane().exchange().producer().name().equals(producer))
+                && view != null
+                && !view.settings().containsKey("rate")
+                && !content.isOnItsWay(producer);
+    }
+
+    private boolean hasLane(String client, int node) {
+        return lanes.stream()
+                .map(each -> each.lane().exchange())
+                .anyMatch(each -> each.node() == node && each.producer().name().equals(client));
+    }
+
+    private void laneWire(ExchangeLanes.Placed placed) {
+        Exchange exchange = placed.lane().exchange();
+        Box box = places.left(exchange.producer().name());
+        Box card = brokers.card(exchange.node());
+        if (box == null || card == null) {
+            return;
+        }
+        boolean isBroken = exchange.kind().isBroken() || !content.isUp(exchange.node());
+        Tint tint =
+                exchange.partitions().isEmpty()
+                        ? Tint.of(Ink.FAINT)
+                        : hueTint(exchange.partitions().getFirst(), USE_SHARE);
+        Shape.Wire wire =
+                new Shape.Wire(
+                        box.right(),
+                        StageGeometry.clamp(placed.y(), box.y() + 12, box.bottom() - 12),
+                        card.x(),
+                        ExchangeLanes.endY(exchange, brokers),
+                        USE_WIDTH,
+                        isBroken ? BROKEN : tint,
+                        isBroken ? Shape.Dash.DASHED : Shape.Dash.SOLID,
+                        placed.lane().run(placed.y(), card.x()));
+        wires.put(new Key(exchange.producer().name(), exchange.node(), true, null), wire);
+        placed.lane().drawWire(drawing, wire, placed.y(), card.x());
+    }
+
+    List<ExchangeLanes.Placed> lanes() {
+        return lanes;
+    }
+
+    /// The drawn wires on which a client writes.
+    List<Shape.Wire> ofProducer(String client) {
+        return drawn(key -> key.toBroker() && key.client().equals(client));
+    }
+
+    /// The drawn wires on which a client reads from a broker.
+    List<Shape.Wire> ofReader(String client, int node) {
+        return drawn(key -> !key.toBroker() && key.client().equals(client) && key.node() == node);
+    }
+
+    List<Shape.Wire> drawn() {
+        return drawn(_ -> true);
+    }
+
+    private List<Shape.Wire> drawn(Predicate<Key> wanted) {
+        return wires.keySet().stream().filter(wanted).map(wires::get).toList();
+    }
+
+    @Override
+    public boolean hasNamedCells() {
+        return geometry.level() == ZoomLevel.RECORDS || RowMeasures.hasNames(content, geometry);
+    }
+
+    /// The room between the producers and the brokers.
+    double leftGap() {
+        return geometry.brokers().x() - geometry.clients().right();
+    }
+
+    double rightGap() {
+        return geometry.groups().x() - geometry.brokers().right();
+    }
+
+    /// The middle of the rows that a client uses, so that a single wire is straight.
+    private double meanY(List<PartitionUse> uses, PartitionUse use) {
+        return uses.stream()
+                .filter(each ->
+                        each.client().equals(use.client())
+                                && each.writes() == use.writes()
+                                && brokers.card(each.node()) != null)
+                .mapToDouble(each -> brokers.wireY(each.node(), each.id()))
+                .average()
+                .orElseThrow();
+    }
+
+    private void leftWires(ClientView client, Box box) {
+        for (Link link : client.links()) {
+            NodeView node = content.snapshot().node(link.node());
+            Box card = brokers.card(link.node());
+            if (node == null || card == null) {
+                continue;
+            }
+            if (!node.isUp()) {
+                if (isBroken(link, node)) {
+                    Key key = new Key(client.name(), link.node(), true, null);
+                    Stroke stroke = new Stroke(WIDTH, BROKEN, Shape.Dash.DASHED);
+                    drawing.add(wire(key, box, box.centreY(), card, stroke));
+                }
+            } else if (client.isHere() && isUsed(client, link)) {
+                requestWires(client.name(), link, true, link.produced(), box, card);
+            }
+        }
+    }
+
+    /// Whether a broker stopped a short time ago, while the client was using it.
+    private boolean isBroken(Link link, NodeView node) {
+        return link.lastAtMs() >= node.sinceMs() - BROKEN_FRESH_MS
+                && content.nowMs() - node.sinceMs() <= BROKEN_MS;
+    }
+
+    /// A producer's idle connection has no wire.
+    private static boolean isUsed(ClientView client, Link link) {
+        return link.requestsPerSecond() > 0
+                || (link.connections() > 0 && !(client.produces() && link.produced().isEmpty()));
+    }
+
+    private void groupWires(GroupView group) {
+        for (MemberView member : group.members()) {
+            Box box = places.member(group.name(), member.memberId());
+            ClientView client = content.snapshot().client(member.clientId());
+            if (box == null || client == null || !client.isHere()) {
+                continue;
+            }
+            for (Link link : client.links()) {
+                List<TopicPartition> read = new ArrayList<>();
+                for (TopicPartition id : member.assignment()) {
+                    if (PartitionUse.source(content, client, id) == link.node()) {
+                        read.add(id);
+                    }
+                }
+                if (!read.isEmpty()) {
+                    readWires(client.name(), link, read, box);
+                }
+            }
+        }
+        Box box = places.group(group.name());
+        Box card = brokers.card(group.coordinator());
+        NodeView coordinator = content.snapshot().node(group.coordinator());
+        if (box != null
+                && card != null
+                && coordinator != null
+                && coordinator.isUp()
+                && group.state().isRebalancing()) {
+            Key key = new Key(group.name(), group.coordinator(), false, null);
+            Tint tint = Tint.mix(Ink.WARNING, 0.55, Ink.STAGE);
+            Stroke stroke = new Stroke(WIDTH, tint, Shape.Dash.DOTTED);
+            drawing.add(wire(key, box, box.y() + 20, card, stroke));
+        }
+    }
+
+    private void readWires(String client, Link link, List<TopicPartition> read, Box box) {
+        Box card = brokers.card(link.node());
+        if (card != null && content.isUp(link.node()) && link.connections() > 0) {
+            requestWires(client, link, false, read, box, card);
+        }
+    }
+
+    /// These wires come and go with the requests. They end at the middle of the client's card, so
+    /// that a new one does not move the others.
+    private void requestWires(
+            String client,
+            Link link,
+            boolean writes,
+            List<TopicPartition> used,
+            Box box,
+            Box card) {
+        TopicPartition opened = content.opened();
+        if (opened != null && !used.contains(opened)) {
+            return;
+        }
+        List<TopicPartition> ids = opened == null ? used : List.of(opened);
+        if (content.snapshot().rights().denials().containsKey(client)
+                && ids.stream().allMatch(id -> Exchange.isDenied(content, client, id.topic()))) {
+            return;
+        }
+        double width = width(link.requestsPerSecond());
+        if (ids.isEmpty() || ids.size() > PARTITIONS_MAX) {
+            boolean isBusy = !ids.isEmpty() || link.requestsPerSecond() > 0;
+            Tint grey = Tint.mix(Ink.FAINT, isBusy ? 0.7 : 0.4, Ink.STAGE);
+            Stroke stroke = new Stroke(width, grey, Shape.Dash.SOLID);
+            put(new Key(client, link.node(), writes, null), box, box.centreY(), card, stroke);
+            return;
+        }
+        for (TopicPartition id : ids) {
+            Stroke stroke = new Stroke(width, hueTint(id, SHARE), Shape.Dash.SOLID);
+            put(new Key(client, link.node(), writes, id), box, box.centreY(), card, stroke);
+        }
+    }
+
+    /// A wire from left to right. At the broker it ends at the partition's row, or at the header.
+    ///
+    /// @param box the client's card, with the wire's end at `y`
+    /// @param card the broker's
+    private Shape.Wire wire(Key key, Box box, double y, Box card, Stroke stroke) {
+        TopicPartition id = key.id();
+        double cardY = id == null ? brokers.headerY(key.node()) : brokers.wireY(key.node(), id);
+        double width = stroke.width();
+        Tint tint = stroke.tint();
+        return pastOthers(
+                card,
+                key.toBroker()
+                        ? new Shape.Wire(
+                                box.right(), y, card.x(), cardY, width, tint, stroke.dash())
+                        : new Shape.Wire(
+                                card.right(), cardY, box.x(), y, width, tint, stroke.dash()));
+    }
+
+    /// Leads a wire between two rows of cards when other cards are in its way.
+    private Shape.Wire pastOthers(Box card, Shape.Wire wire) {
+        List<Box> others =
+                geometry.cards().stream()
+                        .filter(other -> other.x() != card.x() && wire.reaches(other))
+                        .toList();
+        if (others.isEmpty()) {
+            return wire;
+        }
+        boolean atLeft = wire.x2() == card.x();
+        boolean up = (atLeft ? wire.y1() : wire.y2()) < card.centreY();
+        double fromX = others.stream().mapToDouble(Box::x).min().orElseThrow();
+        double toX = others.stream().mapToDouble(Box::right).max().orElseThrow();
+        return wire.through(new Shape.Wire.HorizontalRun(fromX, toX, geometry.besideRow(card, up)));
+    }
+
+    private void put(Key key, Box box, double y, Box card, Stroke stroke) {
+        Shape.Wire wire = wire(key, box, y, card, stroke);
+        wires.put(key, wire);
+        drawing.add(wire);
+    }
+
+    private Tint hueTint(TopicPartition id, double share) {
+        return Tint.mix(Ink.hue(content.hue(id)), share, Ink.STAGE);
+    }
+
+    /// Grows with the logarithm of the request rate.
+    private static double width(int requestsPerSecond) {
+        double decades = Math.log10(1 + requestsPerSecond / 10.0);
+        double width = WIDTH * (1 + decades / 2);
+        return Math.min(WIDTH_MAX, Math.round(width / WIDTH_STEP) * WIDTH_STEP);
+    }
+
+    @Override
+    public @Nullable Route ofRecords(String client, int node, boolean writes, TopicPartition id) {
+        Shape.Wire own = wires.get(new Key(client, node, writes, id));
+        ClientView view = content.snapshot().client(client);
+        GroupView group = view == null ? null : content.snapshot().group(view.group());
+        boolean readsOthers =
+                wires.keySet().stream()
+                        .anyMatch(key ->
+                                key.client().equals(client) && !key.toBroker() && key.id() != null);
+        if (own == null
+                && !writes
+                && group != null
+                && (group.state().isRebalancing() || readsOthers)) {
+            // The consumer works on what it fetched before it gave the partition back.
+            return null;
+        }
+        Shape.Wire wire = own == null ? between(client, node, writes) : own;
+        return wire == null ? null : Route.of(wire);
+    }
+
+    @Override
+    public @Nullable Route ofCopies(int leader, int follower, TopicPartition id) {
+        return CopyLines.pastOthers(content, geometry, leader, follower);
+    }
+
+    @Override
+    public @Nullable Route ofRequest(Message message) {
+        Shape.Wire wire = wireOf(message);
+        return wire == null ? null : Route.of(wire);
+    }
+
+    /// The path between a client and a broker, from left to right; null when one of them is not on
+    /// the stage.
+    ///
+    /// @param atLeft see [#isAtLeft]
+    /// @return the drawn wire, or the place where one would be
+    Shape.@Nullable Wire between(String client, int node, boolean atLeft) {
+        for (Map.Entry<Key, Shape.Wire> each : wires.entrySet()) {
+            Key key = each.getKey();
+            if (key.client().equals(client) && key.node() == node && key.toBroker() == atLeft) {
+                return each.getValue();
+            }
+        }
+        return toHeader(client, node, atLeft);
+    }
+
+    /// A dotted wire to the header of a broker's card, which is not drawn; null when one of its
+    /// ends is not on the stage.
+    Shape.@Nullable Wire toHeader(String client, int node, boolean atLeft) {
+        Box card = brokers.card(node);
+        Box left = atLeft ? places.left(client) : null;
+        Box box = left == null ? rightBox(client) : left;
+        if (card == null || box == null) {
+            return null;
+        }
+        Stroke stroke = new Stroke(WIDTH, Tint.mix(Ink.FAINT, 0.7, Ink.STAGE), Shape.Dash.DOTTED);
+        return wire(new Key(client, node, left != null, null), box, box.centreY(), card, stroke);
+    }
+
+    private @Nullable Box rightBox(String client) {
+        for (GroupView group : content.groups()) {
+            for (MemberView member : group.members()) {
+                if (member.clientId().equals(client)) {
+                    return places.member(group.name(), member.memberId());
+                }
+            }
+        }
+        return places.reader(client);
+    }
+
+    boolean isDrawn(Shape.Wire wire) {
+        return wires.containsValue(wire);
+    }
+
+    /// Whether a client's request uses a wire at the left of the brokers. A client that produces
+    /// and consumes under one client id has wires on both sides.
+    ///
+    /// @param api `JoinGroup` or `JOIN_GROUP`
+    boolean isAtLeft(String client, String api) {
+        boolean reads = READERS_APIS.contains(RequestApi.of(api));
+        return places.left(client) != null && !(reads && rightBox(client) != null);
+    }
+
+    @Override
+    public boolean isFromLeft(Message message) {
+        return isAtLeft(message.from(), message.api());
+    }
+
+    /// The wire of a request; null for none.
+    Shape.@Nullable Wire wireOf(Message message) {
+        boolean left = isFromLeft(message);
+        for (TopicPartition id : message.about()) {
+            Shape.Wire wire = wires.get(new Key(message.from(), message.to(), left, id));
+            if (wire != null) {
+                return wire;
+            }
+        }
+        return wires.get(new Key(message.from(), message.to(), left, null));
+    }
+}

@@ -1,0 +1,99 @@
+package dev.vitrine.picture.frames.wires;
+
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.picture.frames.cards.BrokerCards;
+import dev.vitrine.picture.frames.cards.CopyLines;
+import dev.vitrine.picture.frames.geometry.StageGeometry;
+import dev.vitrine.picture.frames.parts.ClientPlaces;
+import dev.vitrine.picture.scene.Exchange;
+import dev.vitrine.picture.scene.PartitionUse;
+import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.ZoomLevel;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.Route;
+import dev.vitrine.picture.shapes.Route.Point;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.Tint;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+
+/// The wires of the cards on a narrow stage. A producer's wire runs down at the left of the
+/// brokers, and a consumer's at their right.
+public record NarrowWires(
+        StageContent content, StageGeometry geometry, BrokerCards brokers, ClientPlaces places)
+        implements Routes {
+    private static final double WIDTH = 2;
+    private static final double SHARE = 0.85;
+
+    /// From the brokers to a wire beside them, and from the clients to its horizontal part.
+    private static final double AIR = 12;
+
+    public void draw(DrawingBuilder drawing) {
+        for (PartitionUse use : PartitionUse.of(content)) {
+            List<Point> way = way(use.client(), use.node(), use.writes(), use.id());
+            boolean isOpen =
+                    content.isUp(use.node())
+                            && !Exchange.isDenied(content, use.client(), use.id().topic());
+            Tint tint =
+                    Tint.mix(
+                            isOpen ? Ink.hue(content.hue(use.id())) : Ink.DANGER, SHARE, Ink.STAGE);
+            if (!way.isEmpty()) {
+                drawing.add(
+                        new Shape.Path(
+                                way.stream().map(Point::x).toList(),
+                                way.stream().map(Point::y).toList(),
+                                WIDTH,
+                                tint,
+                                isOpen ? Shape.Dash.SOLID : Shape.Dash.DASHED));
+            }
+        }
+    }
+
+    /// Empty if one of its ends is not on the stage.
+    private List<Point> way(String client, int node, boolean writes, TopicPartition id) {
+        Box card = brokers.card(node);
+        Box own = writes ? places.left(client) : places.reader(client);
+        if (card == null || own == null || !content.isShown(id.topic())) {
+            return List.of();
+        }
+        double y = brokers.wireY(node, id);
+        if (writes) {
+            double turn = geometry.brokers().y() - AIR / 2;
+            double start = own.right() - AIR;
+            return List.of(
+                    new Point(start, own.bottom()),
+                    new Point(start, turn),
+                    new Point(card.x() - AIR, turn),
+                    new Point(card.x() - AIR, y),
+                    new Point(card.x(), y));
+        }
+        double top = geometry.groups().y();
+        double end = own.right() - AIR;
+        return List.of(
+                new Point(card.right(), y),
+                new Point(card.right() + AIR, y),
+                new Point(card.right() + AIR, top - AIR / 2),
+                new Point(end, top - AIR / 2),
+                new Point(end, top));
+    }
+
+    @Override
+    public @Nullable Route ofRecords(String client, int node, boolean writes, TopicPartition id) {
+        List<Point> way = way(client, node, writes, id);
+        return way.isEmpty() ? null : Route.through(way);
+    }
+
+    @Override
+    public @Nullable Route ofCopies(int leader, int follower, TopicPartition id) {
+        return CopyLines.pastOthers(content, geometry, leader, follower);
+    }
+
+    @Override
+    public boolean hasNamedCells() {
+        return geometry.level() == ZoomLevel.RECORDS;
+    }
+}

@@ -1,0 +1,180 @@
+package dev.vitrine.picture.frames.wires;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.event.Reason;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.picture.frames.cards.BrokerCards;
+import dev.vitrine.picture.frames.geometry.StageGeometry;
+import dev.vitrine.picture.frames.parts.ClientPlaces;
+import dev.vitrine.picture.frames.parts.WrappedPill;
+import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.ZoomLevel;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.picture.shapes.TakenPlaces;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.projection.snapshot.Denial;
+import dev.vitrine.projection.snapshot.Rights;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Subject;
+
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// Draws the line of each refused client, with the missing right or the failed login on it. It ends
+/// at a barrier before the broker.
+public record RefusedLines(
+        DrawingBuilder drawing,
+        StageContent content,
+        StageGeometry geometry,
+        BrokerCards brokers,
+        ClientPlaces places,
+        TakenPlaces taken) {
+    /// The room between clients and brokers that the words need.
+    public static final double GAP = 136;
+
+    private static final double AIR = 4;
+    private static final double BAR = 26;
+
+    /// From the words to the broker, for the bend of the line and the barrier.
+    private static final double BEND = 24;
+
+    /// Whether a side needs that room. A lesson with ACLs keeps it, so that no card moves.
+    public static boolean needsRoom(StageContent content, boolean atLeft) {
+        Rights rights = content.snapshot().rights();
+        if (content.options().isLesson()
+                && (content.outlook().hasRights() || !rights.acls().isEmpty())) {
+            return true;
+        }
+        return !rights.denials().isEmpty()
+                && content.clients().stream()
+                        .anyMatch(client ->
+                                rights.denials().containsKey(client.name())
+                                        && atLeft == (client.produces() || !client.consumes()));
+    }
+
+    public void draw() {
+        Map<String, Denial> denials = content.snapshot().rights().denials();
+
+        for (ClientView client : denials.isEmpty() ? List.<ClientView>of() : content.clients()) {
+            Denial denial = denials.get(client.name());
+            if (denial != null) {
+                draw(client.name(), client.topics(), denial);
+            }
+        }
+    }
+
+    private void draw(String client, List<String> topics, Denial denial) {
+        boolean atLeft = places.left(client) != null;
+        Box own = atLeft ? places.left(client) : places.reader(client);
+        if (own == null) {
+            return;
+        }
+        double toBrokers = atLeft ? 1 : -1;
+        double from = atLeft ? geometry.clients().right() : geometry.groups().x();
+        double to = atLeft ? geometry.brokers().x() : geometry.brokers().right();
+        WrappedPill pill = words(denial, Math.abs(to - from) - BEND - AIR);
+        double y = Math.round(own.centreY());
+        Box box =
+                pill.at(
+                        atLeft ? from + AIR : from - AIR - pill.width(),
+                        Math.max(0, y - pill.height() / 2));
+        if (!taken.hasNoText(box)) {
+            return;
+        }
+        double barX = to - toBrokers * LineMarks.BAR_WIDTH;
+        double endY = endY(denial, topics, y);
+        Tint red = Tint.of(Ink.DANGER);
+        drawing.add(
+                new Shape.Line(
+                        atLeft ? own.right() : own.x(),
+                        y,
+                        from + toBrokers * AIR,
+                        y,
+                        LineMarks.PEN,
+                        red));
+        drawing.add(
+                atLeft
+                        ? new Shape.Wire(
+                                box.right(), y, barX, endY, LineMarks.PEN, red, Shape.Dash.SOLID)
+                        : new Shape.Wire(
+                                barX, endY, box.x(), y, LineMarks.PEN, red, Shape.Dash.SOLID));
+        LineMarks.bar(drawing, LineMarks.barAt(barX, endY, BAR), Ink.DANGER);
+        pill.draw(drawing, box, Ink.DANGER_TEXT, true);
+        Subject subject = new Subject.OfClient(client);
+        drawing.add(
+                new DrawnElement(
+                                "refused-" + client,
+                                DrawnElement.Role.NOTE,
+                                pill.text(),
+                                "REFUSED",
+                                pill.text(),
+                                box,
+                                subject)
+                        .with(SignMeaning.of(Sign.REFUSED, Ink.DANGER_TEXT, subject)));
+    }
+
+    /// At the row of the topic, clear of the lines that reach it. Otherwise at the nearest point of
+    /// the broker.
+    ///
+    /// @param topics those of the client. Beside another row, the line would seem to mean that one
+    private double endY(Denial denial, List<String> topics, double y) {
+        Box card = brokers.card(denial.node());
+        if (card == null) {
+            return y;
+        }
+        List<PartitionView> rows = content.rowsOn(denial.node());
+        Predicate<PartitionView> isDenied =
+                row -> denial instanceof Denial.OfRight right && right.isOfTopic(row.id().topic());
+        boolean namesRow = rows.stream().anyMatch(isDenied);
+        for (PartitionView row : rows) {
+            if (namesRow
+                    ? isDenied.test(row)
+                    : rows.size() > 1 && topics.contains(row.id().topic())) {
+                double middle = brokers.wireY(denial.node(), row.id());
+                return geometry.level() == ZoomLevel.RECORDS
+                        ? middle + Math.copySign(BAR / 2 + AIR, y - middle)
+                        : middle;
+            }
+        }
+        return StageGeometry.clamp(y, card.y() + BAR, card.bottom() - BAR);
+    }
+
+    private WrappedPill words(Denial denial, double width) {
+        List<String> whole =
+                switch (denial) {
+                    case Denial.OfLogin login when login.why() instanceof Reason.PasswordWrong ->
+                            Stream.concat(
+                                            Stream.of(say("login failed")),
+                                            WrappedPill.of(drawing, say("wrong password"), width)
+                                                    .lines()
+                                                    .stream())
+                                    .toList();
+                    case Denial.OfLogin _ -> List.of(say("refused"), say("login failed"));
+                    case Denial.OfRight right ->
+                            List.of(
+                                    say("refused"),
+                                    say("missing right:"),
+                                    say("%s on", right.right()),
+                                    say(right.resource()));
+                };
+        List<String> lines =
+                whole.stream()
+                        .map(line ->
+                                drawing.fit(line, width - drawing.pillWidth(""), TextStyle.STRONG))
+                        .toList();
+        return new WrappedPill(
+                say(denial.message()),
+                lines,
+                lines.stream().mapToDouble(drawing::pillWidth).max().orElse(0));
+    }
+}

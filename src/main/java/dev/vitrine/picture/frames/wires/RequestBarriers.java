@@ -1,0 +1,260 @@
+package dev.vitrine.picture.frames.wires;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.config.QuotaKey;
+import dev.vitrine.event.Event;
+import dev.vitrine.lesson.Reference;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.picture.frames.geometry.StageGeometry;
+import dev.vitrine.picture.frames.parts.WrappedPill;
+import dev.vitrine.picture.scene.Durations;
+import dev.vitrine.picture.scene.Exchange;
+import dev.vitrine.picture.scene.NamedElements;
+import dev.vitrine.picture.scene.PartitionUse;
+import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.picture.shapes.TakenPlaces;
+import dev.vitrine.picture.signs.Callout;
+import dev.vitrine.projection.snapshot.FrameTraffic.Held;
+import dev.vitrine.projection.snapshot.RequestApi;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.projection.snapshot.Throttling;
+import dev.vitrine.workload.ConsumerPlan;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// Draws a barrier where a fault or a quota stops a client's requests that carry no records, such
+/// as Fetch or JoinGroup. A Fetch is stopped on the lines of the records, and another request on a
+/// dotted line of its own.
+///
+/// @param lines as they were drawn
+
+public record RequestBarriers(
+        DrawingBuilder drawing, StageContent content, LinkLines lines, TakenPlaces taken) {
+    private static final double BAR = 22;
+    private static final double AIR = 2;
+
+    /// In a narrower gap the words reach over the edges of the cards.
+    private static final double WORDS_MIN = 70;
+
+    /// How far from the client a barrier may be, as a share of the line; the best first. The lines
+    /// of a client lie close together at its card.
+    private static final List<Double> FROM_CLIENT = List.of(0.35, 0.5, 0.65, 0.8);
+
+    private record Ends(String client, int node) {}
+
+    private record Barrier(
+            Ends ends, List<Shape.Wire> wires, boolean atLeft, String text, Sign sign) {}
+
+    /// Whether the words at the line of a consumer need room. The room stays for the chapter, or
+    /// while a quota does, so that no card moves with each pause.
+    public static boolean needsRoom(StageContent content) {
+        return !content.options().showsInternals()
+                && (content.snapshot().throttling().quotas().stream()
+                                .anyMatch(each ->
+                                        each.key().equals(QuotaKey.CONSUMER_BYTE_RATE.text()))
+                        || (content.chapterNames(Sign.THROTTLED) && content.hasConsumers())
+                        || content.references().anyMatch(each -> isAtConsumer(each, content)));
+    }
+
+    private static boolean isAtConsumer(Reference reference, StageContent content) {
+        return reference.sign() == Sign.BARRIER
+                && Stream.concat(
+                                content.outlook().consumers().stream().map(ConsumerPlan::name),
+                                content.clients().stream()
+                                        .filter(ClientView::consumes)
+                                        .map(ClientView::name))
+                        .anyMatch(
+                                name -> reference.subjects().contains(new Subject.OfClient(name)));
+    }
+
+    void draw() {
+        Set<Ends> drawn = new HashSet<>();
+        List<Barrier> barriers = new ArrayList<>();
+        for (PartitionUse use : PartitionUse.of(content)) {
+            if (!use.writes()
+                    && Exchange.isCut(content, use.client(), use.node())
+                    && drawn.add(new Ends(use.client(), use.node()))) {
+                List<Shape.Wire> wires = lines.ofReader(use.client(), use.node());
+                barriers.add(
+                        new Barrier(
+                                new Ends(use.client(), use.node()),
+                                wires,
+                                false,
+                                say("no connection"),
+                                Sign.BARRIER));
+            }
+        }
+        for (Held frame : content.snapshot().traffic().heldByFaults()) {
+            Ends ends =
+                    new Ends(
+                            frame.client(),
+                            frame.to() == Event.OUTSIDE ? frame.from() : frame.to());
+            if (!frame.client().isEmpty() && !Exchange.isProduce(frame) && drawn.add(ends)) {
+                barriers.add(held(ends, RequestApi.of(frame.apiKey())));
+            }
+        }
+        for (Throttling.Client each : content.snapshot().throttling().clients()) {
+            Ends ends = new Ends(each.last().clientId(), each.last().node());
+            if (each.isPausing() && each.isOf(QuotaKey.CONSUMER_BYTE_RATE) && drawn.add(ends)) {
+                String text =
+                        say("empty answer: must wait %s", Durations.of(each.last().throttleMs()));
+                barriers.add(
+                        new Barrier(
+                                ends,
+                                lines.ofReader(ends.client, ends.node),
+                                false,
+                                text,
+                                Sign.THROTTLED));
+            }
+        }
+        barriers.removeIf(each -> each.wires.isEmpty());
+        Map<Barrier, List<Box>> bars = new LinkedHashMap<>();
+        barriers.forEach(each -> bars.put(each, bars(each)));
+        bars.forEach((each, its) -> its.forEach(bar -> LineMarks.bar(drawing, bar, ink(each))));
+        // The words come last, so that they keep away from all bars and lines.
+        bars.forEach((each, its) -> words(each, Box.union(its)));
+    }
+
+    private Barrier held(Ends ends, RequestApi api) {
+        boolean atLeft = lines.isAtLeft(ends.client, api.name());
+        List<Shape.Wire> wires = api.fetches() ? lines.ofReader(ends.client, ends.node) : List.of();
+        if (wires.isEmpty()) {
+            Shape.Wire own = lines.toHeader(ends.client, ends.node, atLeft);
+            if (own != null) {
+                drawing.add(own);
+                wires = List.of(own);
+            }
+        }
+        return new Barrier(ends, wires, atLeft, say("held"), Sign.BARRIER);
+    }
+
+    private Ink ink(Barrier barrier) {
+        return Exchange.isCut(content, barrier.ends.client, barrier.ends.node)
+                ? Ink.DANGER_TEXT
+                : Ink.WARNING_TEXT;
+    }
+
+    /// Where they touch no other line, and have their words nearest.
+    private List<Box> bars(Barrier barrier) {
+        List<Shape.Wire> others =
+                lines.drawn().stream().filter(each -> !barrier.wires.contains(each)).toList();
+        return FROM_CLIENT.stream()
+                .map(share -> bars(barrier, share))
+                .filter(bars -> bars.stream().noneMatch(bar -> touches(bar, others)))
+                .min(Comparator.comparingDouble(bars -> toWords(barrier, Box.union(bars))))
+                .orElseGet(() -> bars(barrier, FROM_CLIENT.getFirst()));
+    }
+
+    private static boolean touches(Box bar, List<Shape.Wire> wires) {
+        return wires.stream().anyMatch(wire -> wire.reaches(bar.inset(-AIR)));
+    }
+
+    private double toWords(Barrier barrier, Box bars) {
+        return beside(barrier, bars)
+                .map(words -> Math.abs(words.centreY() - bars.centreY()))
+                .orElse(Double.MAX_VALUE);
+    }
+
+    private static List<Box> bars(Barrier barrier, double fromClient) {
+        double share = barrier.atLeft ? fromClient : 1 - fromClient;
+        return barrier.wires.stream()
+                .map(wire -> LineMarks.barAt(wire.xAt(share), wire.yAt(share), BAR))
+                .toList();
+    }
+
+    private double gap(Barrier barrier) {
+        return barrier.atLeft ? lines.leftGap() : lines.rightGap();
+    }
+
+    private WrappedPill pill(Barrier barrier) {
+        return WrappedPill.of(drawing, barrier.text, Math.max(WORDS_MIN, gap(barrier) - 2 * AIR));
+    }
+
+    /// A free place for the words, below or above the bars.
+    private Optional<Box> beside(Barrier barrier, Box bars) {
+        WrappedPill pill = pill(barrier);
+        double gap = gap(barrier);
+        Shape.Wire first = barrier.wires.getFirst();
+        double from = barrier.atLeft ? first.x1() + AIR : first.x2() - gap + AIR;
+        double x =
+                StageGeometry.clamp(
+                        bars.centreX() - pill.width() / 2,
+                        from,
+                        from + gap - 2 * AIR - pill.width());
+        double below = bars.bottom() + AIR;
+        double above = bars.y() - AIR - pill.height();
+        return Stream.of(below, above, below + BAR, above - BAR)
+                .map(y -> pill.at(x, y))
+                .filter(box -> pill.isShown() && box.y() >= 0 && taken.isFree(box))
+                .findFirst();
+    }
+
+    /// @param all the box around its bars
+    private void words(Barrier barrier, Box all) {
+        Ends ends = barrier.ends;
+        boolean atLeft = barrier.atLeft;
+        Ink ink = ink(barrier);
+        Box whole = all.inset(-(NamedElements.SIDE_MIN - LineMarks.BAR_WIDTH) / 2);
+        WrappedPill pill = pill(barrier);
+        Shape.Wire first = barrier.wires.getFirst();
+        Box words = beside(barrier, all).orElse(null);
+        if (words != null) {
+            pill.draw(drawing, words, ink, true);
+        }
+        // Between other lines, the words stand on their own line, at the side of the broker.
+        Box onLine =
+                pill.at(
+                        atLeft ? all.right() : all.x() - pill.width(),
+                        all.centreY() - pill.height() / 2);
+        if (words == null
+                && pill.isShown()
+                && barrier.wires.size() == 1
+                && taken.hasNoText(onLine)) {
+            pill.draw(drawing, onLine, ink, true);
+            words = onLine;
+        }
+        if (words == null && content.names(barrier.sign)) {
+            Box area =
+                    new Box(
+                            0,
+                            0,
+                            first.x2() + WORDS_MIN,
+                            Math.max(first.y1(), first.y2()) + WORDS_MIN);
+            words =
+                    new Callout(drawing, taken, area)
+                            .drawIfFree(all, barrier.text, ink)
+                            .orElse(null);
+        }
+        whole = words == null ? whole : whole.union(words);
+
+        SignMeaning meaning = new SignMeaning(barrier.sign, subjects(ends), null, ink);
+        drawing.sign(
+                "barrier-requests-" + ends.client + "@" + ends.node, barrier.text, whole, meaning);
+    }
+
+    private List<Subject> subjects(Ends ends) {
+        List<Subject> about = new ArrayList<>();
+        about.add(new Subject.OfClient(ends.client));
+        about.add(new Subject.OfNode(ends.node));
+        ClientView client = content.snapshot().client(ends.client);
+        if (client != null && !client.group().isEmpty()) {
+            about.add(new Subject.OfGroup(client.group()));
+        }
+        return List.copyOf(about);
+    }
+}

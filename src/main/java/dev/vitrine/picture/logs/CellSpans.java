@@ -1,0 +1,53 @@
+package dev.vitrine.picture.logs;
+
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.projection.snapshot.Snapshot.Range;
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.projection.snapshot.Subject;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongPredicate;
+
+/// Helps with signs that span neighbouring cells of a log.
+record CellSpans(LogRow row, LogTrack track) {
+    /// The visible offsets of the log that have a property, as ranges. None crosses a break.
+    List<Range> where(LongPredicate has) {
+        OffsetWindow window = track.window();
+        List<Range> spans = new ArrayList<>();
+        for (long at = window.from(); at < Math.min(window.to(), row.log().logEndOffset()); at++) {
+            if (has.test(at)) {
+                boolean goesOn =
+                        !spans.isEmpty()
+                                && spans.getLast().to() == at
+                                && !window.breaks().contains(at);
+                spans.add(new Range(goesOn ? spans.removeLast().from() : at, at + 1));
+            }
+        }
+        return spans;
+    }
+
+    Box box(Range span) {
+        return track.cell(span.from()).union(track.cell(span.to() - 1));
+    }
+
+    /// The first of some texts that fits into a width; empty if none does.
+    String fitting(List<String> texts, TextStyle style, double width) {
+        return texts.stream()
+                .filter(text -> track.drawing().width(text, style) <= width)
+                .findFirst()
+                .orElse("");
+    }
+
+    /// Adds the element of a sign.
+    void name(Sign sign, Range span, String text, Box box, Ink ink) {
+        ReplicaView log = row.log();
+        Subject replica = new Subject.OfReplica(log.id().topic(), log.id().partition(), log.node());
+        SignMeaning meaning = SignMeaning.of(sign, ink, replica).at(span.from(), span.to());
+        track.drawing().sign(row.id(sign.word()) + "-" + span.from(), text, box, meaning);
+    }
+}

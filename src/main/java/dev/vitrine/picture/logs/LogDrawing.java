@@ -1,0 +1,188 @@
+package dev.vitrine.picture.logs;
+
+import dev.vitrine.picture.logs.LogRow.Run;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.RecordHighlight;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.picture.words.TransactionPart;
+import dev.vitrine.projection.snapshot.Snapshot.Range;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+
+/// Draws one replica's log: its records, its truncated records, the frames around highlighted
+/// records, and the lines of its marks.
+public record LogDrawing(LogRow row, LogTrack track) {
+    /// The room below a row for truncated records whose columns have other records.
+    public static final double ROOM_BELOW = 14;
+
+    private static final double HEIGHT_BELOW = 10;
+
+    /// From a row to the truncated records below its offsets, and their height.
+    private static final double PAST_OFFSETS = 22;
+
+    private static final double HEIGHT_PAST_OFFSETS = 18;
+
+    /// How far a truncated record with a name lies to the right of its column, and below the row.
+    private static final double SHIFT = 1.5;
+
+    private static final double DROP = 5;
+    private static final double FRAME = 1.5;
+    private static final double TAB_SHARE = 0.2;
+
+    /// @param wanted records that the user asked to see
+    public void draw(RecordHighlight wanted) {
+        draw(wanted, CellOptions.ALONE);
+    }
+
+    public void draw(RecordHighlight wanted, CellOptions options) {
+        boolean isNamed = track.window().detail() == Detail.NAMED;
+        if (isNamed) {
+            NamedCells cells = NamedCells.of(row, track, options);
+            double tab = options.tab();
+            eachCell((cell, box) ->
+                    cells.draw(cell, tab == 0 || cell.ghost() != null ? box : tab(cell, box, tab)));
+        } else {
+            row.runs(track.window()).forEach(this::draw);
+        }
+        List<Range> ranges = wanted.of(row.log().id());
+        if (!ranges.isEmpty()) {
+            eachCell((cell, box) -> {
+                if (cell.state().isDropped() == wanted.lost()
+                        && Range.contains(ranges, cell.offset())) {
+                    frame(box, isNamed ? NamedCells.RADIUS + 1 : 3);
+                }
+            });
+        }
+        row.marks().forEach(this::mark);
+    }
+
+    /// @return the rest of the cell
+    private Box tab(Cell cell, Box box, double width) {
+        boolean isGone = cell.state() == RecordState.DELETED;
+        Tint fill = isGone ? track.on() : Tint.mix(Ink.hue(cell.hue()), TAB_SHARE, track.on());
+        boolean isFilled =
+                cell.state() == RecordState.COMMITTED && cell.part() == TransactionPart.NONE;
+        Box plate =
+                new Box(
+                        box.x(),
+                        box.y(),
+                        width + (isFilled ? 2 * NamedCells.RADIUS : 0),
+                        box.height());
+        track.drawing()
+                .add(
+                        isGone
+                                ? new Shape.Plate(
+                                        box,
+                                        NamedCells.RADIUS,
+                                        null,
+                                        Tint.of(Ink.FAINT),
+                                        1,
+                                        Shape.Dash.DASHED)
+                                : new Shape.Plate(
+                                        plate, NamedCells.RADIUS, fill, null, 0, Shape.Dash.SOLID));
+        track.drawing()
+                .labelCentred(
+                        box.x() + width / 2 + 1,
+                        box.centreY(),
+                        Long.toString(cell.offset()),
+                        TextStyle.MONO,
+                        Tint.of(isGone ? Ink.MUTED : Ink.TEXT),
+                        fill);
+        return new Box(box.x() + width, box.y(), box.width() - width, box.height());
+    }
+
+    /// Draws one cell as the logs in a window have it, for a legend.
+    public static void sample(LogTrack track, Cell cell) {
+        if (track.window().detail() == Detail.NAMED) {
+            new NamedCells(track, ReplicaRole.LEADER, Map.of(), CellNames.NONE, false, false, "")
+                    .draw(cell, track.box());
+        } else {
+            new SmallCells(track, ReplicaRole.LEADER).draw(cell, track.box(), 1, 1);
+        }
+    }
+
+    /// Passes each visible cell with its box, so that a view can add an element for it.
+    public void eachCell(BiConsumer<Cell, Box> action) {
+        row.cells(track.window()).forEach(cell -> action.accept(cell, box(cell, cell.column())));
+    }
+
+    /// The box of a cell, or of one like it in another column.
+    Box box(Cell like, long column) {
+        Box cell = track.cell(column);
+        if (like.ghost() == null) {
+            return cell;
+        }
+        if (row.truncations().stream().anyMatch(Truncation::isBelowOffsets)) {
+            // The bands of the epochs lie between.
+            double top =
+                    cell.bottom()
+                            + PAST_OFFSETS
+                            + (row.hue() == LogRow.BY_EPOCH ? MarkNames.LINE : 0);
+            return new Box(cell.x(), top, cell.width(), HEIGHT_PAST_OFFSETS);
+        }
+        if (column < row.log().logEndOffset()) {
+            double top = cell.bottom() + (ROOM_BELOW - HEIGHT_BELOW) / 2;
+            return new Box(cell.x(), top, cell.width(), HEIGHT_BELOW);
+        }
+        return track.window().detail() == Detail.NAMED
+                ? new Box(cell.x() + SHIFT, cell.y() + DROP, cell.width(), cell.height())
+                : cell;
+    }
+
+    private void draw(Run run) {
+        OffsetWindow window = track.window();
+        SmallCells small = new SmallCells(track, row.role());
+        for (long from = run.first().column(); from < run.to(); ) {
+            double strength = strength(from);
+            long evenTo = from < window.airAt() ? Math.min(run.to(), window.airAt()) : run.to();
+            long to = strength < 1 ? from + 1 : evenTo;
+            small.draw(run.first(), box(run.first(), from), (int) (to - from), strength);
+            from = to;
+        }
+    }
+
+    /// Squares fade towards the left edge if the log has older records.
+    private double strength(long column) {
+        OffsetWindow window = track.window();
+        long fromLeft = column - window.from();
+        boolean fades =
+                window.detail() == Detail.SQUARE
+                        && fromLeft < OffsetWindow.FADED_COLUMNS
+                        && row.log().logStartOffset() < window.from();
+        return fades ? SmallCells.FADE * (fromLeft + 1) : 1;
+    }
+
+    private void frame(Box cell, double radius) {
+        Box box = cell.inset(-FRAME);
+        Tint edge = Tint.of(Ink.ACCENT);
+        track.drawing().add(new Shape.Plate(box, radius, null, edge, FRAME, Shape.Dash.SOLID));
+    }
+
+    private void mark(LogMark mark) {
+        Box line = line(mark);
+        if (line != null) {
+            track.drawing().add(mark.line(line.centreX(), line.y(), line.bottom()));
+        }
+    }
+
+    /// The box around the line of a mark; null if the row does not show it.
+    public @Nullable Box line(LogMark mark) {
+        OffsetWindow window = track.window();
+        long offset = mark.offsetIn(row.log());
+        // The high watermark ends the records before it, and needs one of them.
+        boolean isShown = window.shows(mark == LogMark.HIGH_WATERMARK ? offset - 1 : offset);
+        if (!isShown || !row.marks().contains(mark)) {
+            return null;
+        }
+        double reach = track.reach();
+        Box box = track.box();
+        return new Box(window.edge(offset) - 2, box.y() - reach, 4, box.height() + 2 * reach);
+    }
+}

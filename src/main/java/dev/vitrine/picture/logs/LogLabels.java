@@ -1,0 +1,201 @@
+package dev.vitrine.picture.logs;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.event.Event.EpochStart;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.NumberFormats;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+
+/// Writes the numbers and words around the cells of a log. A view calls those that it has room for.
+public final class LogLabels {
+    /// From this height on, small cells have room for a line of text below them.
+    private static final double ROOMY_HEIGHT = 22;
+
+    /// From the end of a mark's line to the middle of that line of text.
+    private static final double BELOW = 6;
+
+    private static final double HALO = 3;
+    private static final double NOTE_GAP = 8;
+
+    private final LogRow row;
+    private final ReplicaView log;
+    private final LogTrack track;
+    private final OffsetWindow window;
+    private final DrawingBuilder drawing;
+
+    /// Where the next note after the cells starts.
+    private double free;
+
+    public LogLabels(LogRow row, LogTrack track) {
+        this.row = row;
+        this.log = row.log();
+        this.track = track;
+        this.window = track.window();
+        this.drawing = track.drawing();
+        this.free = window.x(Math.max(window.from(), row.end())) + NOTE_GAP;
+    }
+
+    /// The ink of a label that has no colour of its own.
+    public Ink quiet() {
+        return row.role() == ReplicaRole.GONE ? Ink.DEAD_TEXT : Ink.MUTED;
+    }
+
+    /// Writes the offset of each cell on a line.
+    public void offsets(double centreY) {
+        long end = Math.min(window.to(), log.logEndOffset());
+        for (long offset = window.from(); offset < end; offset++) {
+            centred(track.cell(offset).centreX(), centreY, NumberFormats.grouped(offset), quiet());
+        }
+    }
+
+    /// Names each leader epoch on a line, at its first visible record. Where the name does not fit,
+    /// it has only its number.
+    public void epochNames(double centreY) {
+        List<EpochStart> epochs = log.epochs();
+        long first = Math.max(window.from(), log.logStartOffset());
+        long end = Math.min(window.to(), log.logEndOffset());
+        for (int i = 0; i < epochs.size(); i++) {
+            int epoch = epochs.get(i).leaderEpoch();
+            long from = Math.max(first, epochs.get(i).startOffset());
+            long next = i + 1 < epochs.size() ? epochs.get(i + 1).startOffset() : end;
+            double room = (next < end ? window.x(next) : track.box().right()) - window.x(from);
+            String name = say("epoch %s", epoch);
+            String text = fits(name, room) ? name : Integer.toString(epoch);
+            if (from < Math.min(next, end) && fits(text, room)) {
+                Ink ink =
+                        row.role() == ReplicaRole.GONE
+                                ? Ink.DEAD_TEXT
+                                : Ink.hueText(Ink.hueOfEpoch(epoch));
+                drawing.label(
+                        window.x(from), centreY, text, TextStyle.SMALL_STRONG, ink, track.on());
+            }
+        }
+    }
+
+    private boolean fits(String text, double room) {
+        return drawing.width(text, TextStyle.SMALL_STRONG) + HALO <= room;
+    }
+
+    /// Writes its number on the square where a leader epoch starts, or else draws a line before it.
+    public void epochStarts() {
+        if (window.detail() != Detail.SQUARE || row.role() == ReplicaRole.GONE) {
+            return;
+        }
+        for (EpochStart start : log.epochs()) {
+            long offset = start.startOffset();
+            if (offset > Math.max(window.from(), log.logStartOffset())
+                    && offset < Math.min(window.to(), log.logEndOffset())) {
+                epochStart(row.cell(offset), Integer.toString(start.leaderEpoch()));
+            }
+        }
+    }
+
+    private void epochStart(Cell cell, String digits) {
+        SmallCells small = new SmallCells(track, row.role());
+        Shape.Look look = small.look(cell);
+        Box box = track.cell(cell.column());
+        boolean isSolid = look == Shape.Look.SOLID;
+        if ((isSolid || look == Shape.Look.OPEN)
+                && !cell.part().isMarker()
+                && box.height() >= TextStyle.MONO.height()
+                && drawing.width(digits, TextStyle.MONO) <= box.width()) {
+            Tint fill = isSolid ? small.tint(cell) : track.on();
+            Tint ink = Tint.of(isSolid ? track.palette().letterOn(fill) : Ink.TEXT);
+            drawing.labelCentred(box.centreX(), box.centreY(), digits, TextStyle.MONO, ink, fill);
+        } else {
+            double x = box.x() - 1;
+            drawing.add(new Shape.Line(x, box.y() - 2, x, box.bottom() + 2, 1, Tint.of(Ink.FAINT)));
+        }
+    }
+
+    /// Names the high watermark below its line, if the cells are high enough to leave room.
+    public void highWatermark() {
+        Box line = new LogDrawing(row, track).line(LogMark.HIGH_WATERMARK);
+        Box box = track.box();
+        if (line != null && box.height() >= ROOMY_HEIGHT) {
+            String name = say("HW %s", NumberFormats.grouped(log.highWatermark()));
+            double half = drawing.width(name, TextStyle.MONO) / 2;
+            double centre = Math.max(box.x() + half, Math.min(line.centreX(), box.right() - half));
+            centred(centre, line.bottom() + BELOW, name, Ink.MUTED);
+        }
+    }
+
+    /// Writes LOST or "cut off" after the last cell, if the partition has dropped its record.
+    public void dropped() {
+        if (row.truncations().isEmpty() && log.lost().isEmpty()) {
+            return;
+        }
+        List<Cell> cells = row.cells(window);
+        if (cells.isEmpty() || !cells.getLast().state().isDropped()) {
+            return;
+        }
+        Cell cell = cells.getLast();
+        Box last = new LogDrawing(row, track).box(cell, cell.column());
+        boolean lost = cell.state() == RecordState.LOST;
+        String word = say(lost ? Signs.LOST : Signs.CUT_OFF);
+        Ink ink = lost ? Ink.DANGER_TEXT : Ink.MUTED;
+        double width = drawing.width(word, TextStyle.SMALL_STRONG);
+        double x = window.x(cell.column() + 1) + HALO;
+        Box box = track.box();
+        boolean isBelow = last.y() >= box.bottom();
+        if (cell.column() + 1 == (isBelow ? endBelow() : row.end()) && x + width <= box.right()) {
+            write(x, last.centreY(), word, TextStyle.SMALL_STRONG, ink);
+            free = isBelow ? free : x + width + NOTE_GAP;
+        } else if (isFreeBelow(last.right() - width)
+                && window.detail() != Detail.NAMED
+                && box.height() >= ROOMY_HEIGHT) {
+
+            double y = box.bottom() + track.reach() + BELOW;
+            drawing.labelRight(last.right(), y, word, TextStyle.SMALL_STRONG, ink, track.on());
+        }
+    }
+
+    /// Whether the name of the high watermark ends before a place. A stopped replica has none.
+    private boolean isFreeBelow(double x) {
+        Box line = new LogDrawing(row, track).line(LogMark.HIGH_WATERMARK);
+        String name = say("HW %s", NumberFormats.grouped(log.highWatermark()));
+        return row.role() == ReplicaRole.GONE
+                || (line != null
+                        && line.centreX() + drawing.width(name, TextStyle.MONO) / 2 + NOTE_GAP
+                                <= x);
+    }
+
+    /// One past the last column that has a truncated record below the row.
+    private long endBelow() {
+        return row.truncations().stream().mapToLong(Truncation::end).max().orElse(0);
+    }
+
+    /// Writes a note after the cells and the notes before it.
+    ///
+    /// @return its box; null if it does not fit
+    public @Nullable Box note(String text, TextStyle style, Ink ink) {
+        Box box = new Box(free, track.box().y(), drawing.width(text, style), track.box().height());
+        if (box.right() > track.box().right()) {
+            return null;
+        }
+        write(free, box.centreY(), text, style, ink);
+        free = box.right() + NOTE_GAP;
+        return box;
+    }
+
+    /// Writes on a background, because the line of a mark may cross the place.
+    private void write(double x, double centreY, String text, TextStyle style, Ink ink) {
+        Box halo = new Box(x - HALO, centreY - 7, drawing.width(text, style) + 2 * HALO, 14);
+        drawing.add(new Shape.Plate(halo, 2, track.on(), null, 0, Shape.Dash.SOLID));
+        drawing.label(x, centreY, text, style, ink, track.on());
+    }
+
+    private void centred(double centreX, double centreY, String text, Ink ink) {
+        drawing.labelCentred(centreX, centreY, text, TextStyle.MONO, Tint.of(ink), track.on());
+    }
+}

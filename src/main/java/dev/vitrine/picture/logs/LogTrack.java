@@ -1,0 +1,32 @@
+package dev.vitrine.picture.logs;
+
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.Palette;
+import dev.vitrine.picture.shapes.Tint;
+
+/// The place of one log in a drawing.
+///
+/// @param box of the cells and of the words before and after them
+/// @param on the background
+/// @param signs collects what is drawn, in words
+public record LogTrack(
+        DrawingBuilder drawing,
+        Palette palette,
+        Box box,
+        OffsetWindow window,
+        Tint on,
+        Signs signs) {
+    /// Cells up to this height have words directly above them.
+    private static final double CLOSE_WORDS_HEIGHT = 40;
+
+    /// The box of a column's cell.
+    public Box cell(long column) {
+        return new Box(window.x(column), box.y(), window.cellWidth(), box.height());
+    }
+
+    /// How far the line of a mark extends above and below the cells.
+    double reach() {
+        return window.detail() == Detail.NAMED && box.height() > CLOSE_WORDS_HEIGHT ? 4 : 1.5;
+    }
+}

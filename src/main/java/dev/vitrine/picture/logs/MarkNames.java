@@ -1,0 +1,108 @@
+package dev.vitrine.picture.logs;
+
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.TakenPlaces;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.picture.shapes.Tint;
+
+import org.jspecify.annotations.Nullable;
+
+/// Writes the names of special offsets below a log, each with a sign that points at its offset. A
+/// name that would touch an earlier one moves down a line.
+public final class MarkNames {
+    public static final double LINE = 15;
+
+    /// The sign of a mark, or of the offset that a group reads next.
+    public static final String HERE = "▲";
+
+    /// The sign of a committed offset.
+    public static final String COMMITTED = "△";
+
+    private static final double SIGN_GAP = 3;
+    private static final double APART = 10;
+
+    private final DrawingBuilder drawing;
+    private final Box room;
+    private final Tint on;
+    private final TextStyle style;
+    private final TakenPlaces taken;
+    private double bottom;
+
+    /// @param room for all names; its height is a multiple of [#LINE]
+    /// @param on the background
+    /// @param style no higher than [#LINE]
+    public MarkNames(
+            DrawingBuilder drawing, Box room, Tint on, TextStyle style, TakenPlaces taken) {
+        this.taken = taken;
+        this.style = style;
+        this.drawing = drawing;
+        this.room = room;
+        this.on = on;
+        this.bottom = room.y();
+    }
+
+    /// Writes a text after its sign, or before it if there is no room on the right. A text that has
+    /// room on neither side has no sign.
+    ///
+    /// @param x where the sign points
+    /// @param text empty for a sign alone
+    /// @return its box; null if there is no room for it
+    public @Nullable Box write(double x, String sign, String text, Ink ink) {
+        double signWidth = drawing.width(HERE, TextStyle.MONO);
+        double textWidth = drawing.width(text, style);
+        double width = text.isEmpty() ? signWidth : signWidth + SIGN_GAP + textWidth;
+        double signX = Math.max(room.x(), Math.min(x - signWidth / 2, room.right() - signWidth));
+        boolean isTextFirst = signX + width > room.right();
+        double left = isTextFirst ? signX + signWidth - width : signX;
+        boolean hasSign = left >= room.x();
+        Box box = hasSign ? place(left, width) : place(room.x(), textWidth);
+        if (box == null && !isTextFirst && signX + signWidth - width >= room.x()) {
+            isTextFirst = true;
+            box = place(signX + signWidth - width, width);
+        }
+        if (box == null) {
+            return null;
+        }
+        double y = box.centreY() + 1;
+        if (hasSign) {
+            drawing.label(signX, y, sign, TextStyle.MONO, ink, on);
+        }
+        if (!text.isEmpty()) {
+            double textX = isTextFirst ? box.x() : signX + signWidth + SIGN_GAP;
+            drawing.label(textX, y, text, style, ink, on);
+        }
+        return box;
+    }
+
+    /// Writes a text without a sign, at the left.
+    ///
+    /// @return its box; null if there is no room for it
+    public @Nullable Box write(String text, Ink ink) {
+        Box box = place(room.x(), drawing.width(text, style));
+        if (box != null) {
+            drawing.label(box.x(), box.centreY() + 1, text, style, ink, on);
+        }
+        return box;
+    }
+
+    /// Takes the first line that is free there.
+    private @Nullable Box place(double x, double width) {
+        for (int line = 0; line * LINE < room.height() && width <= room.width(); line++) {
+            Box box = new Box(x, room.y() + line * LINE, width, LINE);
+            if (taken.isFree(box)) {
+                double air = APART - TakenPlaces.APART;
+                taken.reserve(new Box(x - air, box.y(), width + 2 * air, LINE));
+                bottom = Math.max(bottom, box.bottom());
+                return box;
+            }
+        }
+        return null;
+    }
+
+    /// The lower end of the names that are written.
+    public double bottom() {
+        return bottom;
+    }
+}

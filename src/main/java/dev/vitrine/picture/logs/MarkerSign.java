@@ -1,0 +1,64 @@
+package dev.vitrine.picture.logs;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.picture.words.TransactionPart;
+
+import java.util.List;
+
+/// Draws the marker of a transaction in a log: "commit" or "abort". A narrow cell has a check or a
+/// slashed ring.
+final class MarkerSign {
+    private static final double RADIUS = 4;
+    private static final double SIGN = 12;
+
+    private MarkerSign() {}
+
+    /// @param cell of the record
+    static void draw(DrawingBuilder drawing, Box cell, TransactionPart marker, Tint on) {
+        boolean committed = marker == TransactionPart.COMMIT_MARKER;
+        Ink ink = committed ? Ink.GOOD : Ink.MUTED;
+        Tint fill = Tint.mix(ink, 0.15, on);
+        drawing.add(new Shape.Plate(cell, RADIUS, fill, Tint.of(ink), 1, Shape.Dash.SOLID));
+        String commit = say("commit");
+        String abort = say("abort");
+        boolean isWide = drawing.width(commit, TextStyle.STRONG) + 2 <= cell.width();
+        TextStyle style = isWide ? TextStyle.STRONG : TextStyle.SMALL_STRONG;
+        double widest = Math.max(drawing.width(commit, style), drawing.width(abort, style));
+        if (widest + 2 <= cell.width() && style.height() <= cell.height()) {
+            Tint letters = Tint.of(Ink.TEXT);
+            String word = committed ? commit : abort;
+            drawing.labelCentred(cell.centreX(), cell.centreY(), word, style, letters, fill);
+            return;
+        }
+        double size = Math.min(SIGN, Math.min(cell.width(), cell.height()) - 4);
+        if (size < 4) {
+            return;
+        }
+        double x = cell.centreX();
+        double y = cell.centreY();
+        if (committed) {
+            double half = size / 2;
+            drawing.add(
+                    new Shape.Path(
+                            List.of(x - half, x - half / 4, x + half),
+                            List.of(y, y + half * 0.7, y - half * 0.7),
+                            2,
+                            Tint.of(ink),
+                            Shape.Dash.SOLID));
+        } else {
+            double half = size / 2;
+            double slash = half * Math.sqrt(0.5);
+            Tint tint = Tint.of(ink);
+            Box ring = new Box(x - half, y - half, size, size);
+            drawing.add(new Shape.Plate(ring, half, null, tint, 1.5, Shape.Dash.SOLID));
+            drawing.add(new Shape.Line(x - slash, y + slash, x + slash, y - slash, 1.5, tint));
+        }
+    }
+}

@@ -1,0 +1,244 @@
+package dev.vitrine.picture.logs;
+
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.picture.words.TransactionPart;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+
+/// Draws cells with the text of their record.
+///
+/// Committed records are filled, others have a dashed edge. Lost and truncated records are struck
+/// out. A record of an open transaction has a frame, and one of an aborted transaction has stripes.
+///
+/// @param outOfDate the offsets whose cells are grey, with the room for words at their foot
+/// @param showsValues whether cells have a second line, with the value below the key
+/// @param isByEpoch whether a hue stands for a leader epoch. Truncated records then keep theirs
+/// @param widest no cell has larger letters than this name; may be empty
+record NamedCells(
+        LogTrack track,
+        ReplicaRole role,
+        Map<Long, Double> outOfDate,
+        CellNames names,
+        boolean showsValues,
+        boolean isByEpoch,
+        String widest) {
+    static final double RADIUS = 5;
+    private static final double EDGE = 1.5;
+    private static final double OFFLINE_SHARE = 0.3;
+    private static final double TEXT_HEIGHT = 14;
+
+    /// How much of a leader's cell has the hue for text. White letters are readable on it.
+    private static final double DEEP = 0.65;
+
+    private static final double OUT_OF_DATE_SHARE = 0.16;
+
+    /// The room for a key and a value.
+    private static final double TWO_LINES = 30;
+
+    /// A row shows its values only if they all fit.
+    static NamedCells of(LogRow row, LogTrack track, CellOptions options) {
+        double width = track.window().cellWidth() - options.tab();
+        List<String> otherKeys = options.otherKeys();
+        double room = width - CellLabel.AIR;
+        boolean isTall = track.box().height() >= TWO_LINES;
+        List<Cell> cells = row.cells(track.window());
+        DrawingBuilder drawing = track.drawing();
+        CellNames names = CellNames.of(cells, width, isTall, otherKeys, drawing::width);
+        boolean fit =
+                isTall
+                        && options.valueWidth() <= room
+                        && cells.stream()
+                                .filter(cell -> !cell.isTombstone())
+                                .allMatch(cell ->
+                                        drawing.width(names.value(cell), TextStyle.BODY) <= room);
+        boolean areWhole = cells.stream().allMatch(cell -> names.line(cell).equals(cell.text()));
+        String widest =
+                (areWhole
+                                ? otherKeys.stream()
+                                : cells.stream().filter(_ -> !otherKeys.isEmpty()).map(names::line))
+                        .max(
+                                Comparator.comparingDouble(
+                                        key -> drawing.width(key, TextStyle.STRONG)))
+                        .orElse("");
+        Map<Long, Double> outOfDate = new OutOfDateWords(row, track).heights();
+        if (!options.keepsFoot()) {
+            outOfDate.replaceAll((_, _) -> 0.0);
+        }
+        return new NamedCells(
+                track, row.role(), outOfDate, names, fit, row.hue() == LogRow.BY_EPOCH, widest);
+    }
+
+    private boolean isOutOfDate(Cell cell) {
+        return cell.ghost() == null && outOfDate.containsKey(cell.offset());
+    }
+
+    void draw(Cell cell, Box box) {
+        track.signs().add(cell);
+        if (cell.part().isMarker()) {
+            MarkerSign.draw(track.drawing(), box, cell.part(), track.on());
+            return;
+        }
+        if (cell.part() == TransactionPart.ABORTED) {
+            aborted(cell, box);
+            return;
+        }
+        switch (cell.state()) {
+            case COMMITTED -> filled(cell, box);
+            case UNCOMMITTED -> open(cell, box, Ink.hue(cell.hue()), Ink.hueText(cell.hue()));
+            case DIVERGED -> open(cell, box, Ink.DANGER, Ink.DANGER_TEXT);
+            case LOST, TRUNCATED -> struckOut(cell, box);
+            case DELETED -> add(new Shape.Icon(Shape.Glyph.DASH, box, Tint.of(Ink.FAINT)));
+        }
+        if (cell.part() == TransactionPart.OPEN) {
+            Tint edge = Tint.of(Ink.ACCENT);
+            add(new Shape.Plate(box.inset(-1), radius(box) + 1, null, edge, 2, Shape.Dash.DASHED));
+        }
+    }
+
+    private void filled(Cell cell, Box box) {
+        Tint fill = fill(cell);
+        Box inner = plate(cell, box, fill, null);
+        double foot = isOutOfDate(cell) ? outOfDate.getOrDefault(cell.offset(), 0.0) : 0;
+        Box above = new Box(inner.x(), inner.y(), inner.width(), inner.height() - foot);
+        Ink letters = track.palette().letterOn(fill);
+        if (!keyAndValue(cell, above, letters, fill)) {
+            text(cell, above, letters, fill);
+        }
+    }
+
+    /// @return whether the cell has both, and room for them
+    private boolean keyAndValue(Cell cell, Box box, Ink ink, Tint on) {
+        DrawingBuilder drawing = track.drawing();
+        String value = names.value(cell);
+        double room = box.width() - (cell.isTombstone() ? EDGE : CellLabel.AIR);
+        if (!showsValues
+                || value.isEmpty()
+                || box.height() < TWO_LINES
+                || drawing.width(value, TextStyle.BODY) > room) {
+            return false;
+        }
+        double lower = TextStyle.BODY.height();
+        Box upper = new Box(box.x(), box.y(), box.width(), box.height() - lower / 2);
+        CellLabel key = label(names.key(cell), upper);
+        double keyY = box.centreY() - lower / 2;
+        double valueY = box.centreY() + key.style().height() / 2 + 1;
+        drawing.labelCentred(box.centreX(), keyY, key.text(), key.style(), Tint.of(ink), on);
+        drawing.labelCentred(box.centreX(), valueY, value, TextStyle.BODY, Tint.of(ink), on);
+        return true;
+    }
+
+    private Tint fill(Cell cell) {
+        if (isOutOfDate(cell)) {
+            return Tint.mix(Ink.MUTED, OUT_OF_DATE_SHARE, track.on());
+        }
+        if (cell.isTombstone()) {
+            boolean leads = role == ReplicaRole.LEADER;
+            return leads ? Tint.of(Ink.MUTED) : Tint.mix(Ink.MUTED, 0.5, track.on());
+        }
+        Ink hue = Ink.hue(cell.hue());
+        return switch (role) {
+            case LEADER -> Tint.mix(Ink.hueText(cell.hue()), DEEP, hue);
+            case IN_SYNC, OUT_OF_SYNC -> Tint.mix(hue, track.palette().paleShare(), track.on());
+            case GONE -> Tint.mix(hue, OFFLINE_SHARE, track.on());
+        };
+    }
+
+    private void open(Cell cell, Box box, Ink edge, Ink letters) {
+        Box inner = plate(cell, box, null, Tint.of(edge));
+        if (!keyAndValue(cell, inner, letters, track.on())) {
+            text(cell, inner, letters, track.on());
+        }
+    }
+
+    /// A tombstone has a round top and stands on the ground.
+    ///
+    /// @return the room for its text
+    private Box plate(Cell cell, Box box, @Nullable Tint fill, @Nullable Tint edge) {
+        Shape.Dash dash = edge == null ? Shape.Dash.SOLID : Shape.Dash.DASHED;
+        double width = edge == null ? 0 : EDGE;
+        if (!cell.isTombstone()) {
+            add(new Shape.Plate(box, radius(box), fill, edge, width, dash));
+            return box;
+        }
+        Box narrow = new Box(box.x() + 1, box.y(), box.width() - 2, box.height());
+        double radius = Math.min(narrow.width(), narrow.height()) / 2;
+        add(new Shape.Plate(narrow, radius, fill, edge, width, dash));
+        if (fill != null) {
+            double half = Math.floor(box.height() / 2);
+            Box lower = new Box(narrow.x(), box.bottom() - half, narrow.width(), half);
+            add(new Shape.Plate(lower, 0, fill, null, 0, Shape.Dash.SOLID));
+        }
+        double ground = box.bottom() - 1;
+        add(new Shape.Line(box.x(), ground, box.right(), ground, 2, Tint.of(Ink.MUTED)));
+        return narrow;
+    }
+
+    private void aborted(Cell cell, Box box) {
+        Tint on = track.on();
+        add(new Shape.Cells(box, box.width(), 1, Shape.Look.HATCHED, Tint.of(Ink.DANGER), on));
+        if (hasText(cell, box)) {
+            double height = Math.max(TEXT_HEIGHT, Math.floor(box.height() * 0.55));
+            Box line = new Box(box.x() + 1, box.centreY() - height / 2, box.width() - 2, height);
+            add(new Shape.Plate(line, 0, on, null, 0, Shape.Dash.SOLID));
+            text(cell, box, Ink.MUTED, on);
+        }
+    }
+
+    /// The text of the record with a line through it; a cross if there is no text.
+    private void struckOut(Cell cell, Box box) {
+        boolean lost = cell.state() == RecordState.LOST;
+        boolean hasHue = !lost && isByEpoch && cell.record() != null;
+        Ink colour = lost ? Ink.DANGER : hasHue ? Ink.hue(cell.hue()) : Ink.MUTED;
+        Tint edge = Tint.of(colour);
+        Tint fill = lost || hasHue ? Tint.mix(colour, 0.12, track.on()) : track.on();
+        Shape.Dash dash = lost ? Shape.Dash.SOLID : Shape.Dash.DASHED;
+        add(new Shape.Plate(box, radius(box), fill, edge, EDGE, dash));
+        Ink ink = lost ? Ink.DANGER_TEXT : hasHue ? Ink.hueText(cell.hue()) : Ink.MUTED;
+        if (hasText(cell, box)) {
+            // In the hue of an epoch, letters and line would be hard to tell apart.
+            text(cell, box, hasHue ? Ink.TEXT : ink, fill);
+            double y = box.centreY();
+            add(new Shape.Line(box.x() + EDGE, y, box.right() - EDGE, y, 1, Tint.of(ink)));
+        } else {
+            add(new Shape.Icon(Shape.Glyph.CROSS, box, Tint.of(ink)));
+        }
+    }
+
+    private static boolean hasText(Cell cell, Box box) {
+        return box.height() >= TEXT_HEIGHT && !cell.text().isEmpty();
+    }
+
+    private void text(Cell cell, Box box, Ink ink, Tint on) {
+        if (hasText(cell, box)) {
+            DrawingBuilder drawing = track.drawing();
+            CellLabel label = label(names.line(cell), box);
+            drawing.labelCentred(
+                    box.centreX(), box.centreY(), label.text(), label.style(), Tint.of(ink), on);
+        }
+    }
+
+    private CellLabel label(String name, Box box) {
+        CellLabel own = CellLabel.of(name, box, track.drawing()::width);
+        TextStyle style = CellLabel.of(widest, box, track.drawing()::width).style();
+        return style.size() < own.style().size() || style == TextStyle.SMALL
+                ? new CellLabel(own.text(), style)
+                : own;
+    }
+
+    private static double radius(Box box) {
+        return Math.min(RADIUS, box.height() * 0.3);
+    }
+
+    private void add(Shape shape) {
+        track.drawing().add(shape);
+    }
+}

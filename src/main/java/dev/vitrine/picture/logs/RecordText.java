@@ -1,0 +1,191 @@
+package dev.vitrine.picture.logs;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.event.Event.SentRecord;
+import dev.vitrine.run.RecordRow;
+import dev.vitrine.workload.ledger.RecordId;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// The short text of a record on its cell, and the long one in its tip.
+public final class RecordText {
+    private static final String NO_KEY = "–";
+    private static final String TOMBSTONE = "(tombstone)";
+
+    /// The dots that fill a value up to its size.
+    private static final Pattern FILLING = Pattern.compile(" [.…]+$");
+
+    /// The end of a serialized number, as in `7 (long)`, or of a wrapped value.
+    private static final Pattern TYPE =
+            Pattern.compile(
+                    "(?<=\\d) \\((short|int|long|float|double)\\)$| \\((schema id \\d+|payload),"
+                            + " #\\p{XDigit}{8}\\)$");
+
+    /// A name in JSON, a line break or a tab; or else a word, which is the group.
+    private static final Pattern WORD =
+            Pattern.compile(
+                    "\"[^\"]*+\"\\s*+:|\\\\[nrt]|"
+                            + "((?:[^\\s…·:,;=\"{}\\[\\]\\\\]++|(?<=\\d)[:,](?=\\d))++)");
+
+    /// The id with which a producer of the app begins a value. A program that copies the value
+    /// keeps it.
+    private static final Pattern COPIED_ID = Pattern.compile("^([\\w.-]++)#(\\d{1,18}+) ");
+
+    /// The characters of a key or a value in a tip. A click shows the rest.
+    private static final int TIP_CHARS_MAX = 80;
+
+    private RecordText() {}
+
+    /// The key; without one the first word of the content: `Ann` for `Ann: 2 pizzas`. A record
+    /// without content has its number: `#7`.
+    public static String onCell(RecordRow row) {
+        if (row.control() != null) {
+            return "";
+        }
+        if (hasKey(row)) {
+            return withoutType(row.key());
+        }
+        if (row.isFromOutside() && !isTombstone(row)) {
+            return words(row).getFirst();
+        }
+        String content = content(row);
+        if (content.isEmpty()) {
+            return row.id() == null ? "" : "#" + row.id().number();
+        }
+        return firstWord(content);
+    }
+
+    /// The same for a record that no log has yet.
+    public static String onCell(SentRecord sent) {
+        if (!sent.key().isEmpty()) {
+            return sent.key();
+        }
+        return sent.content().isBlank() ? "#" + sent.number() : firstWord(sent.content().strip());
+    }
+
+    /// For a cell that is as wide as its text: the key, or else all of the content.
+    public static String onWideCell(RecordRow row) {
+        return row.control() != null || hasKey(row) || content(row).isEmpty()
+                ? onCell(row)
+                : content(row);
+    }
+
+    static String withoutType(String text) {
+        boolean mayHaveOne = text.endsWith(")");
+        return mayHaveOne ? TYPE.matcher(text).replaceFirst("") : text;
+    }
+
+    /// The words of a value, at least one. JSON has only those of its values.
+    static List<String> words(RecordRow row) {
+        String value = withoutType(row.value());
+        List<String> words =
+                WORD.matcher(value)
+                        .results()
+                        .map(found -> found.group(1))
+                        .filter(Objects::nonNull)
+                        .toList();
+        return words.isEmpty() ? List.of(value) : words;
+    }
+
+    /// As much of a text as a tip shows.
+    public static String brief(String text) {
+        boolean isLong = text.codePointCount(0, text.length()) > TIP_CHARS_MAX;
+        return isLong ? text.substring(0, text.offsetByCodePoints(0, TIP_CHARS_MAX)) + "…" : text;
+    }
+
+    private static String firstWord(String content) {
+        int end = 0;
+        while (end < content.length() && !endsWord(content, end)) {
+            end++;
+        }
+        return content.substring(0, end);
+    }
+
+    /// `1,5` and `12:30` are one word each.
+    private static boolean endsWord(String text, int at) {
+        boolean isInNumber =
+                ":,".indexOf(text.charAt(at)) >= 0
+                        && at > 0
+                        && at + 1 < text.length()
+                        && Character.isDigit(text.charAt(at - 1))
+                        && Character.isDigit(text.charAt(at + 1));
+        return !isInNumber && " :,;=".indexOf(text.charAt(at)) >= 0;
+    }
+
+    public static boolean hasKey(RecordRow row) {
+        return !row.key().isEmpty() && !row.key().equals(NO_KEY);
+    }
+
+    /// Whether the row has the key itself, so that it can be compared with another.
+    static boolean hasWholeKey(RecordRow row) {
+        return hasKey(row) && !row.key().endsWith("…") && row.timestampMs() >= 0;
+    }
+
+    static boolean isTombstone(RecordRow row) {
+        return row.control() == null && row.value().equals(TOMBSTONE);
+    }
+
+    /// The value without the record's id and without the dots that fill it up.
+    public static String content(RecordRow row) {
+        String value = row.value();
+        String id = row.id() == null ? "" : row.id().toString();
+        String content =
+                !id.isEmpty() && value.startsWith(id) ? value.substring(id.length()) : value;
+        String plain = content.strip();
+        return plain.chars().allMatch(letter -> letter == '.' || letter == '…') ? "" : plain;
+    }
+
+    /// The content without the dots that bring a record to its size.
+    public static String withoutFilling(RecordRow row) {
+        return FILLING.matcher(content(row)).replaceFirst("");
+    }
+
+    /// Whether two records have the same key and the same content, and it is not empty.
+    public static boolean saySame(RecordRow one, RecordRow other) {
+        String content = withoutFilling(one);
+        return !content.isEmpty()
+                && one.key().equals(other.key())
+                && content.equals(withoutFilling(other));
+    }
+
+    /// Whether a program has copied the key and the value of one of the app's records. Its cell
+    /// looks like that of the original.
+    static boolean isCopy(RecordRow row) {
+        return row.isFromOutside() && hasKey(row) && COPIED_ID.matcher(row.value()).find();
+    }
+
+    /// The record of the app whose value a program has copied; null for none.
+    public static @Nullable RecordId originalOf(RecordRow row) {
+        Matcher id = COPIED_ID.matcher(row.value());
+        return id.find() ? new RecordId(id.group(1), Long.parseLong(id.group(2))) : null;
+    }
+
+    /// What a large cell shows below the key; empty for nothing.
+    public static String belowKey(RecordRow row) {
+        if (row.control() != null || !hasKey(row)) {
+            return "";
+        }
+        String content = withoutType(content(row));
+        content = isCopy(row) ? COPIED_ID.matcher(content).replaceFirst("") : content;
+        return isTombstone(row) ? say("no value") : FILLING.matcher(content).replaceFirst("");
+    }
+
+    /// `key Ann, "2 pizzas"`
+    public static String inTip(RecordRow row) {
+        if (row.control() != null) {
+            return say("a control record, which consumers do not get");
+        }
+        String key = hasKey(row) ? say("key %s", brief(row.key())) : say("no key");
+        if (isTombstone(row)) {
+            return say("%s, a tombstone: it deletes the key", key);
+        }
+        String content = content(row);
+        return content.isEmpty() ? key : key + ", " + brief(content);
+    }
+}

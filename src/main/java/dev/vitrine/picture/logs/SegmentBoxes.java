@@ -1,0 +1,107 @@
+package dev.vitrine.picture.logs;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.projection.snapshot.Snapshot.Range;
+
+import java.util.List;
+
+/// Draws a box around the cells of each segment, before the cells are drawn. A full segment is
+/// closed, and the active one is open at the right.
+///
+/// @param top of the boxes; their captions are there
+/// @param bottom of the boxes
+/// @param isCompacted whether the active segment says that compaction leaves it out
+public record SegmentBoxes(
+        LogRow row, LogTrack track, double top, double bottom, boolean isCompacted) {
+    /// The height of a caption, with the room below it.
+    public static final double CAPTION = 24;
+
+    private static final double PADDING_MAX = 6;
+    private static final double RADIUS = 8;
+    private static final double EDGE = 1.5;
+    private static final double WASH = 0.07;
+
+    /// The minimum number of places in the active segment, if the row has room.
+    private static final int ACTIVE_PLACES = 3;
+
+    /// One past the last place of the active segment.
+    public long end() {
+        long base = row.log().segments().getLast();
+        long end = Math.max(row.log().logEndOffset() + 1, base + ACTIVE_PLACES);
+        return Math.min(track.window().to(), end);
+    }
+
+    public void draw() {
+        List<Long> bases = row.log().segments();
+        OffsetWindow window = track.window();
+        for (int i = 0; i < bases.size(); i++) {
+            boolean isActive = i == bases.size() - 1;
+            long from = Math.max(window.from(), bases.get(i));
+            long to = isActive ? end() : Math.min(window.to(), bases.get(i + 1));
+            if (from < to) {
+                segment(new Range(from, to), isActive);
+            }
+        }
+    }
+
+    /// Captions that say more about the active segment, the longest first.
+    private List<String> more() {
+        long end = row.log().logEndOffset();
+        if (end > 0 && row.log().logStartOffset() == end) {
+            return List.of(say("new active segment"), say("new, empty"), say("new"));
+        }
+        return isCompacted
+                ? List.of(
+                        say("active: the cleaner does not look here"),
+                        say("active segment: never compacted"),
+                        say("active: not cleaned"))
+                : List.of();
+    }
+
+    private void segment(Range span, boolean isActive) {
+        CellSpans spans = new CellSpans(row, track);
+        DrawingBuilder drawing = track.drawing();
+        Box cells = spans.box(span);
+        double padding = Math.min(PADDING_MAX, Math.floor(track.window().breakWidth() / 2));
+        Box box = new Box(cells.x() - padding, top, cells.width() + 2 * padding, bottom - top);
+        Ink ink = isActive ? Ink.ACCENT : Ink.MUTED;
+        Tint fill = Tint.mix(ink, WASH, track.on());
+        Tint edge = Tint.of(isActive ? Ink.ACCENT : Ink.FAINT);
+        drawing.add(new Shape.Plate(box, RADIUS, fill, edge, EDGE, Shape.Dash.SOLID));
+        if (isActive) {
+            // This covers the right edge and its corners.
+            Box end = new Box(box.right() - RADIUS, top - 1, RADIUS + 1, box.height() + 2);
+            drawing.add(new Shape.Plate(end, 0, track.on(), null, 0, Shape.Dash.SOLID));
+            drawing.add(
+                    new Shape.Plate(
+                            new Box(end.x(), top, RADIUS, box.height()),
+                            0,
+                            fill,
+                            null,
+                            0,
+                            Shape.Dash.SOLID));
+        }
+        List<String> captions =
+                isActive
+                        ? List.of(say("active segment"), say("active"))
+                        : List.of(say("full segment"), say("full"));
+        String caption = spans.fitting(captions, TextStyle.NAME, cells.width());
+        String longer = spans.fitting(isActive ? more() : List.of(), TextStyle.NAME, cells.width());
+        if (!longer.isEmpty()) {
+            caption = longer;
+        }
+        if (!caption.isEmpty()) {
+            drawing.label(cells.x(), top + CAPTION / 2, caption, TextStyle.NAME, ink, fill);
+        }
+        spans.name(
+                isActive ? Sign.ACTIVE_SEGMENT : Sign.SEGMENT, span, captions.getFirst(), box, ink);
+    }
+}

@@ -1,0 +1,615 @@
+package dev.vitrine.picture.motion.timing;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.vitrine.event.Event.TableChanged;
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.projection.snapshot.PartitionPast.Write;
+import dev.vitrine.projection.snapshot.RequestApi;
+import dev.vitrine.projection.snapshot.ShareSpan;
+import dev.vitrine.projection.snapshot.SharedPartition;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Snapshot.Consumed;
+import dev.vitrine.projection.snapshot.Snapshot.GroupView;
+import dev.vitrine.projection.snapshot.Snapshot.Lag;
+import dev.vitrine.projection.snapshot.Snapshot.Message;
+import dev.vitrine.projection.snapshot.Snapshot.NodeView;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Snapshot.Produced;
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.projection.snapshot.Snapshot.TopicView;
+import dev.vitrine.workload.ShownConsumer;
+import dev.vitrine.workload.ledger.ReadRun;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/// Shows each effect after its cause. In the cluster a record is sent, stored, copied and
+/// acknowledged within a few milliseconds; nobody can see the order. So the picture gives each way
+/// of a record some time on the screen, and shows the result when the record has arrived:
+///
+/// ```text
+/// producer ──► leader: a cell ──► followers: cells, high watermark ──► consumer, and answer
+/// ```
+///
+/// Only the times are stretched. The order, the ways and the records are those of the cluster: the
+/// snapshot says who wrote a record, and the ledger says what a consumer read. Where they do not
+/// know it, nothing travels.
+public final class RecordFlow {
+    /// How long a record is on its way on the screen.
+    public static final long TRAVEL_MS = 450;
+
+    /// The same for a record that is followed.
+    public static final long SLOW_TRAVEL_MS = 1_300;
+
+    /// Records that leave within this time share a dot.
+    private static final long TOGETHER_MS = 150;
+
+    /// Ways at the same time. Beyond this, results are shown at once.
+    private static final int WAYS_MAX = 200;
+
+    /// Where records go.
+    public enum Kind {
+        /// From a producer to the leader.
+        SEND,
+        /// From the leader to a follower.
+        COPY,
+        /// From the leader to a consumer.
+        READ,
+        /// The leader's answer to the producer.
+        ANSWER
+    }
+
+    /// Records on their way.
+    ///
+    /// @param from the first offset; -1 for an answer
+    /// @param to exclusive
+    /// @param client empty for a copy
+    /// @param node the broker to which the records go, or from which they come
+    /// @param source the leader from which a follower copies; -1 for other kinds
+    public record Way(
+            Kind kind,
+            TopicPartition id,
+            long from,
+            long to,
+            String client,
+            int node,
+            int source,
+            long departsMs,
+            long arrivesMs) {
+        /// The share of the way that is done, 0 to 1.
+        public double share(long frameMs) {
+            return Math.clamp((double) (frameMs - departsMs) / (arrivesMs - departsMs), 0, 1);
+        }
+
+        private boolean isSameWay(Way other) {
+            return kind == other.kind
+                    && id.equals(other.id)
+                    && client.equals(other.client)
+                    && node == other.node
+                    && source == other.source;
+        }
+
+        /// Whether the records of another way come right after these.
+        private boolean isContinuedBy(Way other) {
+            return to == other.from;
+        }
+
+        private Way leavingAt(long ms) {
+            return new Way(
+                    kind, id, from, to, client, node, source, ms, ms + arrivesMs - departsMs);
+        }
+
+        private Way upTo(long end) {
+            return new Way(kind, id, from, end, client, node, source, departsMs, arrivesMs);
+        }
+    }
+
+    /// What the consumers have read, at the moment of a snapshot or later.
+    public interface Reads {
+        /// As `RecordContents.readsSince`.
+        List<ReadRun> since(String consumer, long count);
+    }
+
+    private record Replica(TopicPartition id, int node) {}
+
+    private final Map<Replica, Track> ends = new LinkedHashMap<>();
+    private final Map<Replica, Track> highWatermarks = new LinkedHashMap<>();
+    private final Map<String, Track> acknowledged = new LinkedHashMap<>();
+    private final Map<String, Track> consumed = new LinkedHashMap<>();
+    private final Map<String, Map<TopicPartition, Track>> committed = new LinkedHashMap<>();
+
+    /// Counts the deliveries of each share group, so that the picture moves until they arrive.
+    private final Map<String, Track> delivered = new LinkedHashMap<>();
+
+    /// The tables of the clients' databases, by their names.
+    private final Map<String, Delayed<TableChanged>> tables = new LinkedHashMap<>();
+
+    private final List<Way> ways = new ArrayList<>();
+    private final LateDeaths deaths = new LateDeaths();
+    private @Nullable Snapshot seen;
+    private Snapshot shown = Snapshot.EMPTY;
+    private long shownAtMs;
+    private double times = 1;
+
+    /// Whether the next new record is followed slowly, and the record that is.
+    private boolean follows;
+
+    private @Nullable TopicPartition followed;
+    private long followedOffset;
+
+    /// The broker that the student has just killed; -1 for none.
+    private int killed = -1;
+
+    /// The flow of a second cluster; null for none.
+    private @Nullable RecordFlow right;
+
+    /// Lets the flow of a second cluster keep this one's pace. It gets its own snapshots.
+    ///
+    /// @param other null for none
+    public void setRight(@Nullable RecordFlow other) {
+        right = other;
+        setSlowdown(times);
+    }
+
+    public @Nullable RecordFlow right() {
+        return right;
+    }
+
+    private void onRight(Consumer<RecordFlow> action) {
+        RecordFlow other = right;
+        if (other != null) {
+            action.accept(other);
+        }
+    }
+
+    /// Forgets everything. The next snapshot is shown as it is.
+    public void reset() {
+        onRight(RecordFlow::reset);
+        ends.clear();
+        highWatermarks.clear();
+        acknowledged.clear();
+        consumed.clear();
+        committed.clear();
+        delivered.clear();
+        tables.clear();
+        ways.clear();
+        deaths.clear();
+        seen = null;
+        follows = false;
+        followed = null;
+        killed = -1;
+    }
+
+    /// The student kills a broker. As soon as it is down, the picture shows all that has happened,
+    /// so that nothing travels over its broken lines.
+    public void catchUpWhenDown(int node) {
+        killed = node;
+        onRight(other -> other.catchUpWhenDown(node));
+    }
+
+    /// Follows the next new record slowly from its producer to the acknowledgement.
+    public void followNextRecord() {
+        onRight(RecordFlow::followNextRecord);
+        follows = true;
+        followed = null;
+    }
+
+    /// @param times how many times longer everything is on its way: 2 at half speed
+    public void setSlowdown(double times) {
+        this.times = times;
+        onRight(other -> other.setSlowdown(times));
+    }
+
+    /// The records that are on their way now.
+    public List<Way> ways() {
+        return List.copyOf(ways);
+    }
+
+    /// When everything that has happened so far will be shown.
+    public long settledAtMs() {
+        long last = right == null ? Long.MIN_VALUE : right.settledAtMs();
+        for (Map<?, ? extends Delayed<?>> tracks :
+                List.of(ends, highWatermarks, acknowledged, consumed, delivered, tables)) {
+            for (Delayed<?> track : tracks.values()) {
+                last = Math.max(last, track.lastAtMs());
+            }
+        }
+        return last;
+    }
+
+    public boolean isMoving(long frameMs) {
+        return frameMs < settledAtMs();
+    }
+
+    /// The snapshot as the picture shows it now.
+    ///
+    /// @param frameMs the pulse's time
+    @SuppressWarnings("ReferenceEquality") // An unchanged snapshot is the same object.
+    public Snapshot at(Snapshot now, Reads reads, long frameMs) {
+        NodeView node = now.node(killed);
+        if (node != null && !node.isUp()) {
+            killed = -1;
+            ways.clear();
+            seen = null;
+        }
+        boolean isFirst = seen == null || seen.nodes().isEmpty();
+        if (now != seen) {
+            take(now, reads, isFirst ? Long.MIN_VALUE : frameMs);
+            seen = now;
+        } else if (frameMs == shownAtMs || settledAtMs() < shownAtMs) {
+            return shown;
+        }
+        ways.removeIf(way -> way.arrivesMs() <= frameMs);
+        shownAtMs = frameMs;
+        shown = show(now, frameMs);
+        return shown;
+    }
+
+    // ---- when things are shown -----------------------------------------------------------------
+
+    /// @param atMs the pulse's time; [Long#MIN_VALUE] to show everything at once
+    private void take(Snapshot now, Reads reads, long atMs) {
+        for (TopicView topic : now.topics()) {
+            // Kafka's own topics have no cells, and their records come all the time.
+            long fromMs = topic.internal() ? Long.MIN_VALUE : atMs;
+            topic.partitions().forEach(partition -> takeLogs(partition, fromMs));
+        }
+        for (ClientView client : now.clients()) {
+            if (client.produced() != null) {
+                takeAnswers(now, client, client.produced(), atMs);
+            }
+            if (client.consumed() != null && !new ShownConsumer(client.settings()).isShared()) {
+                takeReads(now, client, client.consumed(), reads, atMs);
+            }
+        }
+        now.diagnostics().tables().forEach(table -> takeTable(table, atMs));
+        for (GroupView group : now.groups()) {
+            if (group.isShared()) {
+                takeLocks(now, group, atMs);
+                continue;
+            }
+            Map<TopicPartition, Track> its =
+                    committed.computeIfAbsent(group.name(), _ -> new LinkedHashMap<>());
+            long readAtMs = atMs;
+            for (var member : group.members()) {
+                Track read = consumed.get(member.clientId());
+                readAtMs = read == null ? readAtMs : Math.max(readAtMs, read.lastAtMs());
+            }
+            for (Lag lag : group.lags()) {
+                // A group may commit records before it has processed them, but not before they are
+                // stored.
+                Track stored = highWatermark(now, lag.id());
+                long storedAtMs = stored == null ? atMs : stored.whenReached(lag.committed(), atMs);
+                its.computeIfAbsent(lag.id(), _ -> new Track())
+                        .set(lag.committed(), Math.max(readAtMs, storedAtMs));
+            }
+        }
+    }
+
+    /// A consumer reports its rows a moment before the records that they come from.
+    private void takeTable(TableChanged table, long atMs) {
+        Track read = consumed.get(table.client());
+        long shownMs =
+                read == null || atMs == Long.MIN_VALUE
+                        ? atMs
+                        : Math.max(read.lastAtMs(), atMs + Math.round(TRAVEL_MS * times));
+        tables.computeIfAbsent(table.table(), _ -> new Delayed<>(table)).change(table, shownMs);
+    }
+
+    /// That of the leader; null without one.
+    private @Nullable Track highWatermark(Snapshot now, TopicPartition id) {
+        PartitionView partition = now.partition(id.topic(), id.partition());
+        return partition == null ? null : highWatermarks.get(new Replica(id, partition.leader()));
+    }
+
+    private void takeLogs(PartitionView partition, long atMs) {
+        TopicPartition id = partition.id();
+        ReplicaView ofLeader = partition.log(partition.leader());
+        long copiedAtMs = atMs;
+        if (ofLeader != null) {
+            copiedAtMs = takeEnd(partition, ofLeader, null, atMs);
+        }
+        for (ReplicaView log : partition.logs()) {
+            if (log.node() == partition.leader()) {
+                continue;
+            }
+            long arrivesMs = takeEnd(partition, log, ofLeader, atMs);
+            if (partition.isr().contains(log.node())) {
+                copiedAtMs = Math.max(copiedAtMs, arrivesMs);
+            }
+        }
+        for (ReplicaView log : partition.logs()) {
+            track(highWatermarks, id, log).set(log.highWatermark(), copiedAtMs);
+        }
+    }
+
+    private static Track track(Map<Replica, Track> tracks, TopicPartition id, ReplicaView log) {
+        return tracks.computeIfAbsent(new Replica(id, log.node()), _ -> new Track());
+    }
+
+    /// @param leader the log from which new records are copied; null for the leader's own
+    /// @return when the end of the log is shown
+    private long takeEnd(
+            PartitionView partition, ReplicaView log, @Nullable ReplicaView leader, long atMs) {
+        TopicPartition id = partition.id();
+        Track end = track(ends, id, log);
+        long before = end.last();
+        if (log.logEndOffset() <= before || atMs == Long.MIN_VALUE) {
+            end.set(log.logEndOffset(), atMs);
+            return end.lastAtMs();
+        }
+        long from = Math.max(before, log.logStartOffset());
+        if (leader == null) {
+            if (follows) {
+                follows = false;
+                followed = id;
+                followedOffset = from;
+            }
+            for (Write write : partition.past().writes()) {
+                long first = Math.max(from, write.records().from());
+                long to = Math.min(log.logEndOffset(), write.records().to());
+                if (first < to) {
+                    end.set(to, go(Kind.SEND, id, first, to, write.client(), log.node(), -1, atMs));
+                }
+            }
+            return end.set(log.logEndOffset(), atMs);
+        }
+        long storedAtMs = track(ends, id, leader).whenReached(log.logEndOffset(), atMs);
+        long to = log.logEndOffset();
+        long leavesMs = Math.max(atMs, storedAtMs);
+        return end.set(to, go(Kind.COPY, id, from, to, "", log.node(), leader.node(), leavesMs));
+    }
+
+    /// @return when the records arrive
+    private long go(
+            Kind kind,
+            TopicPartition id,
+            long from,
+            long to,
+            String client,
+            int node,
+            int source,
+            long departsMs) {
+        long arrivesMs = departsMs + travelMs(id, from, to);
+        return add(new Way(kind, id, from, to, client, node, source, departsMs, arrivesMs));
+    }
+
+    private long travelMs(TopicPartition id, long from, long to) {
+        boolean slow =
+                id.equals(followed)
+                        && (from < 0 || (from <= followedOffset && followedOffset < to));
+        return Math.round((slow ? SLOW_TRAVEL_MS : TRAVEL_MS) * times);
+    }
+
+    /// @return when the records arrive
+    private long add(Way way) {
+        for (int i = ways.size() - 1; i >= 0; i--) {
+            Way other = ways.get(i);
+            if (other.isSameWay(way)) {
+                if (way.departsMs() - other.departsMs() < TOGETHER_MS && other.isContinuedBy(way)) {
+                    ways.set(i, other.upTo(way.to()));
+                    return other.arrivesMs();
+                }
+                if (way.arrivesMs() < other.arrivesMs()) {
+                    // It would overtake. Behind a slow record it waits until the wire is free.
+                    long ms = way.arrivesMs() - way.departsMs();
+                    boolean isSlow = other.arrivesMs() - other.departsMs() > ms;
+                    return add(way.leavingAt(isSlow ? other.arrivesMs() : other.departsMs()));
+                }
+                break;
+            }
+        }
+        if (ways.size() >= WAYS_MAX) {
+            return way.departsMs();
+        }
+        ways.add(way);
+        return way.arrivesMs();
+    }
+
+    /// The newest request of a client that was answered without an error; null for none.
+    private static @Nullable Message newestAnswered(
+            Snapshot now, ClientView client, RequestApi api, Predicate<Message> wanted) {
+        for (Message message : now.messages().reversed()) {
+            if (message.from().equals(client.name())
+                    && RequestApi.of(message.api()) == api
+                    && message.outcome() == Snapshot.Outcome.ANSWERED
+                    && !message.isError()
+                    && wanted.test(message)) {
+                return message;
+            }
+        }
+        return null;
+    }
+
+    private void takeAnswers(Snapshot now, ClientView client, Produced produced, long atMs) {
+        Track track = acknowledged.computeIfAbsent(client.name(), _ -> new Track());
+        if (produced.acknowledged() <= track.last() || atMs == Long.MIN_VALUE) {
+            track.set(produced.acknowledged(), atMs);
+            return;
+        }
+        long storedAtMs = atMs;
+        boolean waitsForAll = "all".equals(client.settings().get("acks"));
+        for (PartitionView partition : partitionsOf(now, client.topic())) {
+            ReplicaView log = partition.log(partition.leader());
+            if (log != null) {
+                Track stored = track(waitsForAll ? highWatermarks : ends, partition.id(), log);
+                storedAtMs = Math.max(storedAtMs, stored.lastAtMs());
+            }
+        }
+        Message answer =
+                newestAnswered(now, client, RequestApi.PRODUCE, each -> !each.about().isEmpty());
+        if (answer == null || client.asksForNoAnswer()) {
+            track.set(produced.acknowledged(), storedAtMs);
+            return;
+        }
+        TopicPartition slow = followed;
+        TopicPartition id =
+                slow != null && answer.about().contains(slow) ? slow : answer.about().getFirst();
+        track.set(
+                produced.acknowledged(),
+                go(Kind.ANSWER, id, -1, -1, client.name(), answer.to(), -1, storedAtMs));
+        if (id.equals(slow)) {
+            followed = null;
+        }
+    }
+
+    private static List<PartitionView> partitionsOf(Snapshot now, String topic) {
+        TopicView view = now.topic(topic);
+        return view == null ? List.of() : view.partitions();
+    }
+
+    /// In a share group records travel when they are locked, not when they are done.
+    private void takeLocks(Snapshot now, GroupView group, long atMs) {
+        if (seen == null) {
+            return;
+        }
+        GroupView before = seen.group(group.name());
+        Track track = delivered.computeIfAbsent(group.name(), _ -> new Track());
+        for (SharedPartition shared : group.shares().partitions()) {
+            TopicPartition id = shared.id();
+            PartitionView partition = now.partition(id.topic(), id.partition());
+            ReplicaView log = partition == null ? null : partition.log(partition.leader());
+            for (ShareSpan span : shared.locked()) {
+                ShareSpan was = before == null ? null : before.shares().of(id).at(span.from());
+                if (log != null && (was == null || was.deliveries() < span.deliveries())) {
+                    long leavesMs = Math.max(atMs, track(highWatermarks, id, log).lastAtMs());
+                    track.set(
+                            track.last() + 1,
+                            go(
+                                    Kind.READ,
+                                    id,
+                                    span.from(),
+                                    span.to(),
+                                    span.client(),
+                                    log.node(),
+                                    -1,
+                                    leavesMs));
+                }
+            }
+        }
+    }
+
+    private void takeReads(
+            Snapshot now, ClientView client, Consumed totals, Reads reads, long atMs) {
+        Track track = consumed.computeIfAbsent(client.name(), _ -> new Track());
+        if (totals.consumed() <= track.last() || atMs == Long.MIN_VALUE) {
+            track.set(totals.consumed(), atMs);
+            return;
+        }
+        long known = Math.max(track.last(), client.run().recordsBefore());
+        for (ReadRun run : reads.since(client.name(), known)) {
+            if (run.before() < totals.consumed()) {
+                ReadRun reported = run.upTo(totals.consumed());
+                track.set(reported.after(), takeRead(now, client, reported, atMs));
+            }
+        }
+        track.set(totals.consumed(), atMs);
+    }
+
+    /// @return when the records arrive
+    private long takeRead(Snapshot now, ClientView client, ReadRun run, long atMs) {
+        TopicPartition id = run.id();
+        PartitionView partition = now.partition(id.topic(), id.partition());
+        if (partition == null) {
+            return atMs;
+        }
+        // A request in a fetch session need not name its partitions.
+        Message fetch =
+                newestAnswered(
+                        now,
+                        client,
+                        RequestApi.FETCH,
+                        each -> each.recordBytes() > 0 && each.about().contains(id));
+        ReplicaView log =
+                partition.log(
+                        fetch == null
+                                ? client.readReplicas().getOrDefault(id, partition.leader())
+                                : fetch.to());
+        if (log == null) {
+            return atMs;
+        }
+        long leavesMs = Math.max(atMs, track(highWatermarks, id, log).lastAtMs());
+        return go(Kind.READ, id, run.from(), run.to(), client.name(), log.node(), -1, leavesMs);
+    }
+
+    // ---- what is shown -------------------------------------------------------------------------
+
+    private Snapshot show(Snapshot now, long frameMs) {
+        List<NodeView> nodes = deaths.shown(now.nodes(), ways);
+        if (!isMoving(frameMs) && ways.isEmpty()) {
+            return now;
+        }
+        List<TopicView> topics =
+                now.topics().stream()
+                        .map(topic ->
+                                topic.withPartitions(
+                                        topic.partitions().stream()
+                                                .map(each -> show(each, frameMs))
+                                                .toList()))
+                        .toList();
+        List<ClientView> clients =
+                now.clients().stream().map(client -> show(client, frameMs)).toList();
+        List<GroupView> groups =
+                now.groups().stream().map(group -> show(now, group, frameMs)).toList();
+        List<TableChanged> shownTables =
+                now.diagnostics().tables().stream()
+                        .map(table -> requireNonNull(tables.get(table.table())).at(frameMs))
+                        .toList();
+        return now.with(nodes, topics, clients, groups, now.diagnostics().withTables(shownTables));
+    }
+
+    private PartitionView show(PartitionView partition, long frameMs) {
+        return partition.withLogs(
+                partition.logs().stream()
+                        .map(log ->
+                                log.upTo(
+                                        track(ends, partition.id(), log).at(frameMs),
+                                        track(highWatermarks, partition.id(), log).at(frameMs)))
+                        .toList());
+    }
+
+    private ClientView show(ClientView client, long frameMs) {
+        Produced produced = client.produced();
+        Consumed totals = client.consumed();
+        Track answers = acknowledged.get(client.name());
+        Track reads = consumed.get(client.name());
+        if (produced != null && answers != null) {
+            long known = answers.at(frameMs);
+            produced =
+                    new Produced(
+                            produced.sent(),
+                            known,
+                            produced.failed(),
+                            produced.sent() - known - produced.failed(),
+                            produced.lost());
+        }
+        if (totals != null && reads != null) {
+            totals = new Consumed(reads.at(frameMs), totals.duplicates());
+        }
+        return client.withTotals(produced, totals);
+    }
+
+    private GroupView show(Snapshot now, GroupView group, long frameMs) {
+        Map<TopicPartition, Track> its = committed.getOrDefault(group.name(), Map.of());
+        return group.withLags(
+                group.lags().stream()
+                        .map(lag -> {
+                            Track track = its.get(lag.id());
+                            Track end = highWatermark(now, lag.id());
+                            return track == null
+                                    ? lag
+                                    : lag.at(
+                                            track.at(frameMs),
+                                            end == null ? lag.highWatermark() : end.at(frameMs));
+                        })
+                        .toList());
+    }
+}

@@ -1,0 +1,140 @@
+package dev.vitrine.picture.scene;
+
+import dev.vitrine.lesson.Action;
+import dev.vitrine.lesson.Lesson.Step;
+import dev.vitrine.lesson.Question;
+import dev.vitrine.lesson.Reference;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.ViewDirective.Target;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.tools.Tool;
+
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// Finds out from the lesson file whether it matters in a chapter which broker has a log.
+final class BrokerNeeds {
+
+    /// The signs that stand at a broker, or that compare replicas.
+    private static final Set<Sign> SIGNS =
+            EnumSet.of(
+                    Sign.LEADER,
+                    Sign.TOOK_OVER,
+                    Sign.HANDOVER,
+                    Sign.FOLLOWER,
+                    Sign.ISR,
+                    Sign.COPY_LINE,
+                    Sign.BEHIND,
+                    Sign.UNCOMMITTED_RECORDS,
+                    Sign.ONLY_COPY,
+                    Sign.CAUGHT_UP,
+                    Sign.NO_LEADER,
+                    Sign.MAY_NOT_LEAD,
+                    Sign.UNCLEAN_LEADER,
+                    Sign.EMPTY_DISK,
+                    Sign.LEADER_EPOCH,
+                    Sign.ACKS,
+                    Sign.METADATA,
+                    Sign.THROTTLED,
+                    Sign.LOST,
+                    Sign.UNACKNOWLEDGED,
+                    Sign.REPLICA_LIST,
+                    Sign.NO_REPLICA,
+                    Sign.ONLY_REPLICA,
+                    Sign.PORT,
+                    Sign.COORDINATOR,
+                    Sign.RACK,
+                    Sign.READS_FROM,
+                    Sign.MAJORITY,
+                    Sign.ACTIVE_CONTROLLER,
+                    Sign.STANDBY,
+                    Sign.WAITING_CHANGE,
+                    Sign.WITHOUT_CONTROLLER,
+                    Sign.BOOTSTRAP_SERVER,
+                    Sign.ADDRESSES,
+                    Sign.ADVERTISED_ADDRESS,
+                    Sign.AUTO_CREATE);
+
+    /// The tools whose output names brokers.
+    private static final Set<Tool> TOOLS =
+            EnumSet.of(
+                    Tool.TOPICS,
+                    Tool.REASSIGN_PARTITIONS,
+                    Tool.LEADER_ELECTION,
+                    Tool.METADATA_QUORUM);
+
+    /// A text may speak of the copies without a reference.
+    private static final Pattern WORDS = Pattern.compile("(?i)brokers|repli[ck]|leader|follower");
+
+    /// These need a wide column, so a word alone does not bring the copies.
+    private static final Set<Sign> NEED_ROOM =
+            EnumSet.of(
+                    Sign.MARKER,
+                    Sign.ABORTED,
+                    Sign.LAST_STABLE_OFFSET,
+                    Sign.ACL,
+                    Sign.OUT_OF_DATE,
+                    Sign.SEGMENT);
+
+    private BrokerNeeds() {}
+
+    /// @param actions with those of earlier chapters, because a fault lasts
+    static boolean exist(List<Step> steps, List<Reference> references, List<Action> actions) {
+        return references.stream().anyMatch(BrokerNeeds::namesBroker)
+                || actions.stream().anyMatch(BrokerNeeds::actsOnBroker)
+                || steps.stream().anyMatch(BrokerNeeds::pointsAtBroker)
+                || (references.stream().noneMatch(each -> NEED_ROOM.contains(each.sign()))
+                        && steps.stream()
+                                .anyMatch(step ->
+                                        WORDS.matcher(step.narration() + step.explanation())
+                                                .find()));
+    }
+
+    private static boolean namesBroker(Reference reference) {
+        return SIGNS.contains(reference.sign())
+                || reference.things().stream().anyMatch(BrokerNeeds::isBroker);
+    }
+
+    /// Only a broker can be unknown until the lesson plays.
+    private static boolean isBroker(Target target) {
+        return !(target instanceof Target.OfThing(Subject thing)) || isBroker(thing);
+    }
+
+    private static boolean isBroker(Subject thing) {
+        return thing instanceof Subject.OfNode || thing instanceof Subject.OfReplica;
+    }
+
+    private static boolean actsOnBroker(Action action) {
+        return switch (action) {
+            case Action.Unawaited unawaited -> actsOnBroker(unawaited.request());
+            case Action.Break _,
+                    Action.AddBroker _,
+                    Action.RemoveBroker _,
+                    Action.Reassign _,
+                    Action.Elect _ ->
+                    true;
+            case Action.Command run -> TOOLS.contains(run.command().tool());
+            default -> false;
+        };
+    }
+
+    private static boolean pointsAtBroker(Step step) {
+        boolean asks =
+                switch (step.question()) {
+                    case Question.OfBroker _ -> true;
+                    case Question.OfChoice question ->
+                            question.choices().stream()
+                                    .flatMap(choice -> Stream.ofNullable(choice.place()))
+                                    .anyMatch(place -> isBroker(place.target()));
+                    case null, default -> false;
+                };
+        return asks
+                || Stream.concat(
+                                Stream.ofNullable(step.directive().selected()),
+                                step.directive().highlighted().stream())
+                        .anyMatch(BrokerNeeds::isBroker);
+    }
+}

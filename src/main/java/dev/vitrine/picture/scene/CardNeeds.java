@@ -1,0 +1,154 @@
+package dev.vitrine.picture.scene;
+
+import dev.vitrine.lesson.Action;
+import dev.vitrine.lesson.Lesson.Step;
+import dev.vitrine.lesson.Reference;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.workload.ConsumerPlan;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.ToIntFunction;
+
+/// What the steps of a chapter will add to the cards of clients and to the frames of groups: the
+/// notes that their texts refer to, and the buttons of their turns. The heights are estimates,
+/// because the words of a note depend on the cluster.
+///
+/// @param withTables the clients that get a database
+public record CardNeeds(List<OfStep> steps, Set<String> withTables) {
+    public static final CardNeeds NONE = new CardNeeds(List.of(), Set.of());
+
+    private static final int BUTTON = 39;
+    private static final int LINE = 17;
+    private static final int PILL = 22;
+
+    /// Notes in their boxes.
+    private static final int ONE_LINE = 28;
+
+    private static final int TWO_LINES = 45;
+    private static final int FOUR_LINES = 79;
+    private static final int TABLE = 165;
+
+    /// @param pressed the things that the student acts on
+    record OfStep(List<Reference> references, List<Subject> pressed) {}
+
+    /// @param earlier the actions before the chapter
+    /// @param ofResults the references of a challenge's results
+    static CardNeeds of(List<Action> earlier, List<Step> chapter, List<Reference> ofResults) {
+        Set<Subject> known = new HashSet<>();
+        earlier.forEach(action -> known.addAll(StepNeeds.things(action)));
+        List<OfStep> steps = new ArrayList<>(List.of(new OfStep(ofResults, List.of())));
+        Set<String> withTables = new HashSet<>();
+        for (Step step : chapter) {
+            List<Subject> things =
+                    step.actions().stream()
+                            .flatMap(action -> StepNeeds.things(action).stream())
+                            .toList();
+            // A new client has no card yet. Its outline is the button.
+            steps.add(
+                    new OfStep(
+                            step.guidance().references(),
+                            step.guidance().turn().isEmpty()
+                                    ? List.of()
+                                    : things.stream().filter(known::contains).toList()));
+            known.addAll(things);
+            for (Action action : step.actions()) {
+                if (action instanceof Action.CreateTable(var table)) {
+                    withTables.add(table.client());
+                }
+            }
+        }
+        return new CardNeeds(steps, withTables);
+    }
+
+    /// The most pixels that one step adds to the card of a producer.
+    public int ofProducer(String name) {
+        return most(
+                List.of(new Subject.OfClient(name)),
+                sign ->
+                        switch (sign) {
+                            case REQUESTS, BATCH_SETTINGS -> ONE_LINE;
+                            case QUOTA, LOAD, THROTTLED, INJECTED -> TWO_LINES;
+                            case ACKS, KEPT, NOTE, TOPIC_NAME, TOLD_OFFSET, BATCH_COSTS ->
+                                    FOUR_LINES;
+                            case ADDRESSES -> FOUR_LINES + 2 * LINE;
+                            case BARRIER -> 2 * LINE;
+                            case REMAINDER, LINGERING -> TABLE;
+                            default -> 0;
+                        });
+    }
+
+    /// The same for a consumer.
+    public int ofConsumer(ConsumerPlan plan) {
+        // A static member always has its tag.
+        int tag = plan.settings().containsKey(Membership.INSTANCE_ID) ? LINE : TWO_LINES;
+        return most(
+                List.of(new Subject.OfClient(plan.name()), new Subject.OfGroup(plan.group())),
+                sign ->
+                        switch (sign) {
+                            case ISOLATION -> ONE_LINE;
+                            case NAME_TAG -> tag;
+                            case FAILURE,
+                                    ON_FAILURE,
+                                    SAME_PLACE,
+                                    COMMIT_RULE,
+                                    COUNTDOWN,
+                                    QUOTA,
+                                    THROTTLED,
+                                    INJECTED ->
+                                    TWO_LINES;
+                            case START, TABLE, READS_FROM -> FOUR_LINES;
+                            case CHANGED_LOG -> FOUR_LINES + TWO_LINES;
+                            case ORDER -> TABLE;
+                            default -> 0;
+                        });
+    }
+
+    /// The same for the foot of a group's frame.
+    public int ofGroup(String name) {
+        return most(
+                List.of(new Subject.OfGroup(name)),
+                sign ->
+                        switch (sign) {
+                            case PROTOCOL -> PILL;
+                            case NOBODY_READS, ACL -> 2 * PILL;
+                            default -> 0;
+                        });
+    }
+
+    /// @param names the thing itself first
+    private int most(List<Subject> names, ToIntFunction<Sign> height) {
+        int most = 0;
+        for (OfStep step : steps) {
+            int notes =
+                    step.references.stream()
+                            .filter(each -> mayMean(each, names))
+                            .map(Reference::sign)
+                            .filter(Objects::nonNull)
+                            .distinct()
+                            .mapToInt(height)
+                            .sum();
+            boolean hasButton =
+                    names.getFirst() instanceof Subject.OfClient
+                            && step.pressed.contains(names.getFirst());
+            most = Math.max(most, notes + (hasButton ? BUTTON : 0));
+        }
+        return most;
+    }
+
+    /// A reference without a client or a group means each of them.
+    private static boolean mayMean(Reference reference, List<Subject> names) {
+        List<Subject> named =
+                reference.subjects().stream()
+                        .filter(each ->
+                                each instanceof Subject.OfClient || each instanceof Subject.OfGroup)
+                        .toList();
+        return named.isEmpty()
+                ? reference.sign() != Sign.ACL
+                : named.stream().anyMatch(names::contains);
+    }
+}

@@ -1,0 +1,373 @@
+package dev.vitrine.picture.scene;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.config.QuotaKey;
+import dev.vitrine.event.AclRule;
+import dev.vitrine.event.Event;
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.fault.LinkEnd;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.projection.snapshot.Delivery;
+import dev.vitrine.projection.snapshot.Delivery.Attempt;
+import dev.vitrine.projection.snapshot.Denial;
+import dev.vitrine.projection.snapshot.FrameTraffic.Held;
+import dev.vitrine.projection.snapshot.NumberedName;
+import dev.vitrine.projection.snapshot.RequestApi;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Snapshot.NodeView;
+import dev.vitrine.projection.snapshot.Snapshot.Produced;
+import dev.vitrine.projection.snapshot.Snapshot.TopicView;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.projection.snapshot.Throttling;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// A request of a producer that does not take the usual way: it is held, throttled, lost or
+/// refused, or it is a repeat. `ExchangeLane` draws it.
+///
+/// @param attempt the request; for one that no broker has got, what is known of it
+/// @param held how many requests a fault holds
+/// @param pauseMs the length of the pause of a throttled producer
+public record Exchange(ClientView producer, Kind kind, Attempt attempt, int held, int pauseMs) {
+    Exchange(ClientView producer, Kind kind, Attempt attempt, int held) {
+        this(producer, kind, attempt, held, 0);
+    }
+
+    public enum Kind {
+        CUT,
+        WRONG_ADDRESS,
+        REQUEST_HELD,
+        /// The broker has asked for a pause, and records wait for its end.
+        THROTTLED,
+        REQUEST_LOST,
+        WAITING,
+        UNANSWERED,
+        ANSWER_HELD,
+        ANSWER_LOST,
+        REFUSED,
+        STORED,
+        /// No records, but the question for the leader.
+        METADATA;
+
+        public boolean stopsRequest() {
+            return this == CUT
+                    || this == WRONG_ADDRESS
+                    || this == REQUEST_HELD
+                    || this == THROTTLED
+                    || this == REQUEST_LOST;
+        }
+
+        public boolean stopsAnswer() {
+            return this == UNANSWERED || this == ANSWER_HELD || this == ANSWER_LOST;
+        }
+
+        /// Whether the connection has ended.
+        public boolean isBroken() {
+            return this == REQUEST_LOST || this == UNANSWERED || this == ANSWER_LOST;
+        }
+    }
+
+    /// Those of all producers. With the internals the stage shows each frame instead.
+    public static List<Exchange> of(StageContent content) {
+        List<Exchange> all = new ArrayList<>();
+        if (!content.options().showsInternals()) {
+            for (ClientView client : content.left()) {
+                if (client.produces() && !isDenied(content, client.name(), client.topic())) {
+                    all.addAll(of(content, client));
+                }
+            }
+        }
+        return all;
+    }
+
+    private static List<Exchange> of(StageContent content, ClientView producer) {
+        List<Exchange> stopped = producer.isHere() ? stopped(content, producer) : List.of();
+        List<Exchange> all = new ArrayList<>();
+        Delivery delivery = producer.delivery();
+        for (Attempt each : delivery.attempts()) {
+            boolean isStopped =
+                    !each.result().isBroken()
+                            && stopped.stream().anyMatch(other -> other.node() == each.node());
+            boolean isShown =
+                    producer.isHere()
+                            ? each.result().isFailure()
+                                    || (each.isRepeat() && !delivery.hasFailed())
+                            : each.result() == Delivery.Result.REFUSED;
+            // An arrow from a broker that is down would look like a new answer.
+            boolean isOver =
+                    each.result() == Delivery.Result.STORED
+                            ? !content.isUp(each.node()) || !showsPastTries(content)
+                            : isStoredLater(each, delivery)
+                                    && !showsPastTries(content)
+                                    && !content.names(Sign.INJECTED);
+            // The answer comes when the records have arrived in the picture.
+            boolean isEarly =
+                    each.result() == Delivery.Result.STORED && content.isOnItsWay(producer.name());
+            if (isShown && !isStopped && !isOver && !isEarly) {
+                all.add(new Exchange(producer, kind(each.result()), each, 0));
+            }
+        }
+        all.addAll(stopped);
+        if (!content.wants(Sign.BARRIER) && all.stream().anyMatch(each -> !each.kind.isBroken())) {
+            // Two tries are two moments.
+            all.removeIf(each -> each.kind.isBroken());
+        }
+        if (all.stream().allMatch(each -> each.kind.isBroken())) {
+            MetadataQuestion.of(content, producer).ifPresent(all::add);
+        }
+        return all;
+    }
+
+    private static boolean showsPastTries(StageContent content) {
+        return content.wants(
+                Sign.ANSWER, Sign.SENT_AGAIN, Sign.TWICE, Sign.BARRIER, Sign.STATE, Sign.OVERTAKEN);
+    }
+
+    /// Whether a later try has stored the records. Alone, the failed one would look like the last.
+    private static boolean isStoredLater(Attempt failed, Delivery delivery) {
+        return delivery.attempts().stream()
+                .anyMatch(each ->
+                        each.result() == Delivery.Result.STORED
+                                && each.number() > failed.number()
+                                && each.partitions().containsAll(failed.partitions()));
+    }
+
+    private static Kind kind(Delivery.Result result) {
+        return switch (result) {
+            case WAITING -> Kind.WAITING;
+            case STORED -> Kind.STORED;
+            case REFUSED -> Kind.REFUSED;
+            case REQUEST_LOST -> Kind.REQUEST_LOST;
+            case UNANSWERED -> Kind.UNANSWERED;
+            case ANSWER_LOST -> Kind.ANSWER_LOST;
+        };
+    }
+
+    /// What a fault or a quota stops now, at most one for each broker.
+    private static List<Exchange> stopped(StageContent content, ClientView producer) {
+        List<Held> frames =
+                content.snapshot().traffic().heldByFaults().stream()
+                        .filter(each -> each.client().equals(producer.name()) && isProduce(each))
+                        .toList();
+        List<PartitionUse> uses = PartitionUse.ofProducer(content, producer);
+        List<Exchange> all = new ArrayList<>();
+        for (NodeView broker : content.brokers()) {
+            int node = broker.id();
+            List<TopicPartition> ids =
+                    uses.stream().filter(use -> use.node() == node).map(PartitionUse::id).toList();
+            Attempt first = new Attempt(node, ids, Delivery.Result.WAITING, "", 1);
+            int held = (int) frames.stream().filter(each -> each.to() == node).count();
+            List<TopicPartition> unreachable = new Addresses(content, producer).unreachable(node);
+            if (frames.stream().anyMatch(each -> each.from() == node)) {
+                Attempt last = newestAt(producer.delivery(), node);
+                Attempt answered =
+                        new Attempt(node, ids, last.result(), "", last.number())
+                                .withError(last.error(), last.injected());
+                all.add(new Exchange(producer, Kind.ANSWER_HELD, answered, 0));
+            } else if (held > 0) {
+                all.add(new Exchange(producer, Kind.REQUEST_HELD, first, held));
+            } else if (!ids.isEmpty() && isCut(content, producer.name(), node)) {
+                all.add(new Exchange(producer, Kind.CUT, first, 0));
+            } else if (!unreachable.isEmpty()) {
+                Attempt tried = new Attempt(node, unreachable, Delivery.Result.WAITING, "", 1);
+                all.add(new Exchange(producer, Kind.WRONG_ADDRESS, tried, 0));
+            } else if (!ids.isEmpty()) {
+                throttled(content, producer, first).ifPresent(all::add);
+            }
+        }
+        return all;
+    }
+
+    private static Optional<Exchange> throttled(
+            StageContent content, ClientView producer, Attempt next) {
+        Produced totals = producer.produced();
+        return content
+                .snapshot()
+                .throttling()
+                .pauses(producer.name(), QuotaKey.PRODUCER_BYTE_RATE)
+                .stream()
+                .map(Throttling.Client::last)
+                .filter(last ->
+                        last.node() == next.node() && (totals == null || totals.pending() > 0))
+                .findFirst()
+                .map(last -> new Exchange(producer, Kind.THROTTLED, next, 0, last.throttleMs()));
+    }
+
+    private static Attempt newestAt(Delivery delivery, int node) {
+        return delivery.attempts().reversed().stream()
+                .filter(each -> each.node() == node)
+                .findFirst()
+                .orElse(new Attempt(node, List.of(), Delivery.Result.WAITING, "", 1));
+    }
+
+    /// Whether a client may not use a topic. Then its line ends before the broker.
+    public static boolean isDenied(StageContent content, String client, String topic) {
+        return switch (content.snapshot().rights().denials().get(client)) {
+            case Denial.OfRight right ->
+                    right.isOfTopic(topic) || !right.resourceType().equals(AclRule.TOPIC);
+            case Denial.OfLogin _ -> true;
+            case null -> false;
+        };
+    }
+
+    public static boolean isProduce(Held frame) {
+        return RequestApi.of(frame.apiKey()) == RequestApi.PRODUCE
+                && (frame.from() == Event.OUTSIDE || frame.to() == Event.OUTSIDE);
+    }
+
+    public static boolean isCut(StageContent content, String client, int node) {
+        return content.snapshot()
+                .traffic()
+                .faults()
+                .isCut(NumberedName.endOf(client), LinkEnd.of(node));
+    }
+
+    public int node() {
+        return attempt.node();
+    }
+
+    public List<TopicPartition> partitions() {
+        return attempt.partitions();
+    }
+
+    /// Kafka's name of the error in the answer; empty for none.
+    String error() {
+        return attempt.error();
+    }
+
+    boolean isRepeat() {
+        return attempt.isRepeat();
+    }
+
+    /// The words above the line; empty for none.
+    public String request() {
+        if (kind == Kind.METADATA) {
+            return say("asks: who leads?");
+        }
+        return isRepeat() ? say("sent again") : "";
+    }
+
+    /// Whether the cells of the records lie on the line. In a topic with several partitions the
+    /// stage does not know which records a request has.
+    public boolean showsRecords(StageContent content) {
+        TopicView topic = content.snapshot().topic(producer.topic());
+        Produced totals = Objects.requireNonNullElse(producer.produced(), Produced.NOTHING);
+        return topic != null
+                && kind != Kind.METADATA
+                && topic.partitions().size() == 1
+                && producer.delivery().records() > 0
+                && (kind != Kind.CUT || totals.pending() > 0)
+                && (isRepeat() || !kind.stopsAnswer());
+    }
+
+    /// Whether several requests are held, each with one batch.
+    public boolean holdsBatches(StageOptions options) {
+        return kind == Kind.REQUEST_HELD
+                && held > 1
+                && partitions().size() == 1
+                && options.explains(Term.BATCH);
+    }
+
+    /// What the barrier does; empty for none.
+    public String barrier(StageOptions options) {
+        return switch (kind) {
+            case CUT -> say("no connection");
+            case WRONG_ADDRESS -> say("wrong address: nobody listens");
+            case REQUEST_HELD -> holdsBatches(options) ? say("%s batches held", held) : say("held");
+            case THROTTLED -> say("must wait %s", Durations.of(pauseMs));
+            case REQUEST_LOST -> say("never arrived");
+            case UNANSWERED -> say("no answer");
+            case ANSWER_HELD -> say("answer held");
+            case ANSWER_LOST -> say("answer lost");
+            case WAITING, REFUSED, STORED, METADATA -> "";
+        };
+    }
+
+    /// What the broker answered, or that the producer waits for it; empty for neither.
+    public String answer(StageOptions options) {
+        if (!error().isEmpty()) {
+            return refusal(options);
+        }
+        return switch (kind) {
+            case WAITING -> say("no answer yet");
+            case ANSWER_HELD, ANSWER_LOST -> producer.inApp() ? say("stored") : "";
+            case STORED -> stored();
+            case METADATA -> say("broker %s leads", attempt.leader());
+            case CUT, WRONG_ADDRESS, REQUEST_HELD, THROTTLED, REQUEST_LOST, UNANSWERED, REFUSED ->
+                    "";
+        };
+    }
+
+    private String stored() {
+        if (attempt.storedAt() != Attempt.UNKNOWN) {
+            return say("had it already");
+        }
+        return attempt.number() == 2 ? say("2nd try: stored") : say("stored");
+    }
+
+    private String notTheLeader(StageOptions options) {
+        if (options.explains(Term.METADATA) && attempt.leader() >= 0) {
+            return say("broker %s leads", attempt.leader());
+        }
+        return options.explains(Term.LEADER) ? say("not the leader") : "";
+    }
+
+    private String refusal(StageOptions options) {
+        if (attempt.injected()) {
+            return say("refused: %s", say("injected error"));
+        }
+        String why =
+                switch (error()) {
+                    case "NOT_LEADER_OR_FOLLOWER" -> notTheLeader(options);
+                    case "NOT_ENOUGH_REPLICAS", "NOT_ENOUGH_REPLICAS_AFTER_APPEND" ->
+                            options.explains(Term.REPLICA) ? say("not enough replicas") : "";
+                    case "INVALID_PRODUCER_EPOCH", "PRODUCER_FENCED" ->
+                            options.explains(Term.FENCED_PRODUCER) ? say("old epoch") : "";
+                    case "MESSAGE_TOO_LARGE", "RECORD_LIST_TOO_LARGE" -> say("too large");
+                    case "OUT_OF_ORDER_SEQUENCE_NUMBER" -> say("wrong order");
+                    case "REQUEST_TIMED_OUT" -> say("took too long");
+                    default -> "";
+                };
+        return why.isEmpty() ? say("refused") : say("refused: %s", why);
+    }
+
+    public Ink answerInk() {
+        if (!error().isEmpty()) {
+            return Ink.DANGER_TEXT;
+        }
+        if (kind() == Kind.METADATA) {
+            return Ink.ACCENT;
+        }
+        return kind() == Kind.WAITING ? Ink.WARNING_TEXT : Ink.GOOD_TEXT;
+    }
+
+    /// What is only held or slowed down is not lost.
+    public Ink barrierInk() {
+        return kind == Kind.REQUEST_HELD || kind == Kind.ANSWER_HELD || kind == Kind.THROTTLED
+                ? Ink.WARNING_TEXT
+                : Ink.DANGER_TEXT;
+    }
+
+    /// All that its signs belong to.
+    public Subject[] subjects() {
+        return Stream.concat(
+                        Stream.of(
+                                new Subject.OfClient(producer.name()), new Subject.OfNode(node())),
+                        partitions().stream()
+                                .map(id ->
+                                        new Subject.OfReplica(id.topic(), id.partition(), node())))
+                .toArray(Subject[]::new);
+    }
+
+    /// The id of one of its signs.
+    public String id(String sign) {
+        return sign + "-" + producer.name() + "@" + node() + (kind.isBroken() ? "-before" : "");
+    }
+}

@@ -1,0 +1,62 @@
+package dev.vitrine.picture.scene;
+
+import dev.vitrine.lesson.Action;
+import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.Lesson.Step;
+import dev.vitrine.projection.snapshot.Subject;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/// The clients that each step of a chapter may have on the stage: those that run at some time of
+/// it, and closed ones that it or a later step names. The columns keep places free for them.
+public record ExpectedClients(List<Set<String>> steps) {
+    public static final ExpectedClients NONE = new ExpectedClients(List.of());
+
+    /// @param earlier the actions before the chapter
+    static ExpectedClients of(List<Action> earlier, Lesson.Chapter chapter) {
+        Set<String> running = new HashSet<>();
+        Set<String> closed = new HashSet<>();
+        earlier.forEach(action -> follow(action, running, closed));
+        List<Set<String>> steps = new ArrayList<>();
+        for (int i = 0; i < chapter.steps().size(); i++) {
+            Set<String> clients = new HashSet<>(running);
+            List<Step> rest = chapter.steps().subList(i, chapter.steps().size());
+            closed.stream().filter(client -> isNamed(client, rest)).forEach(clients::add);
+            for (Action action : rest.getFirst().actions()) {
+                follow(action, running, closed);
+                clients.addAll(running);
+            }
+            steps.add(clients);
+        }
+        return new ExpectedClients(steps);
+    }
+
+    private static void follow(Action action, Set<String> running, Set<String> closed) {
+        switch (action) {
+            case Action.StartProducer(var plan) -> running.add(plan.name());
+            case Action.StartConsumer(var plan) -> running.add(plan.name());
+            case Action.StopClient(String client) when running.remove(client) -> closed.add(client);
+            case Action.CrashClient(String client) when running.remove(client) ->
+                    closed.add(client);
+            default -> {}
+        }
+    }
+
+    private static boolean isNamed(String client, List<Step> steps) {
+        return steps.stream()
+                .flatMap(step -> step.guidance().references().stream())
+                .anyMatch(each -> each.subjects().contains(new Subject.OfClient(client)));
+    }
+
+    /// Those of some clients that the fullest step has.
+    List<String> fullest(List<String> clients) {
+        return steps.stream()
+                .map(step -> clients.stream().filter(step::contains).toList())
+                .max(Comparator.comparingInt(List::size))
+                .orElse(List.of());
+    }
+}

@@ -1,0 +1,18 @@
+package dev.vitrine.picture.scene;
+
+import java.util.Map;
+import java.util.Set;
+
+/// What the logs will hold by the end of a chapter, by topic. [ExpectedRecords] counts it.
+///
+/// @param records how many the fullest partition may have
+/// @param partitions only of topics that the chapter makes, enlarges or deletes
+/// @param keys those of the producers, and those of single actions, like `values`
+public record ExpectedLogs(
+        Map<String, Long> records,
+        Map<String, Integer> partitions,
+        Map<String, Set<String>> keys,
+        Map<String, Set<String>> values) {
+    public static final ExpectedLogs NONE =
+            new ExpectedLogs(Map.of(), Map.of(), Map.of(), Map.of());
+}

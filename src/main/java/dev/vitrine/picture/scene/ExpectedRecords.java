@@ -1,0 +1,145 @@
+package dev.vitrine.picture.scene;
+
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.Action;
+import dev.vitrine.lesson.Spot;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.workload.ConsumerPlan;
+import dev.vitrine.workload.KeyNumber;
+import dev.vitrine.workload.ProducerPlan;
+import dev.vitrine.workload.TransactionCall;
+
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// Counts from the actions of a lesson which logs will come, and how long they will get. It only
+/// decides how much room the stage keeps free.
+final class ExpectedRecords {
+    /// A longer log scrolls anyway.
+    private static final int COUNTED_MAX = 1_000;
+
+    private final Map<String, ProducerPlan> producers = new HashMap<>();
+    private final Map<String, Long> sent = new HashMap<>();
+    private final Map<String, Integer> partitions = new HashMap<>();
+    private final Map<TopicPartition, Long> records = new HashMap<>();
+
+    private final Map<String, Integer> changed = new TreeMap<>();
+    private final Map<String, Set<String>> keys = new HashMap<>();
+    private final Map<String, Set<String>> values = new HashMap<>();
+
+    /// @param isOfChapter whether the chapter on the stage has it, and not an earlier one
+    void add(Action action, boolean isOfChapter) {
+        Map<String, Integer> before = new HashMap<>(partitions);
+        add(action);
+        // Without a majority, a request waits until a later chapter.
+        if (isOfChapter || action instanceof Action.Unawaited) {
+            partitions.forEach((topic, count) -> {
+                if (!count.equals(before.get(topic))) {
+                    changed.put(topic, count);
+                }
+            });
+        }
+    }
+
+    ExpectedLogs logs() {
+        return new ExpectedLogs(
+                fullest(),
+                Collections.unmodifiableMap(changed),
+                Collections.unmodifiableMap(keys),
+                Collections.unmodifiableMap(values));
+    }
+
+    private static void remember(Map<String, Set<String>> texts, String topic, List<String> more) {
+        more.stream()
+                .filter(text -> !text.isEmpty())
+                .forEach(texts.computeIfAbsent(topic, _ -> new TreeSet<>())::add);
+    }
+
+    private void add(Action action) {
+        switch (action) {
+            case Action.Unawaited(var request) -> add(request);
+            case Action.CreateTopic(var topic) -> partitions.put(topic.name(), topic.partitions());
+            case Action.CreatePartitions more -> partitions.put(more.topic(), more.partitions());
+            case Action.DeleteTopic(String topic) -> {
+                partitions.put(topic, 0);
+                records.keySet().removeIf(id -> id.topic().equals(topic));
+            }
+            case Action.StartProducer(var plan) -> {
+                producers.put(plan.name(), plan);
+                remember(keys, plan.topic(), plan.keys());
+                remember(values, plan.topic(), plan.values());
+            }
+            case Action.Send send -> {
+                send(send.producer(), send.records(), send.partition(), send.key());
+                ProducerPlan plan = producers.get(send.producer());
+                if (plan != null) {
+                    remember(keys, plan.topic(), List.of(send.key()));
+                    remember(values, plan.topic(), List.of(send.value()));
+                }
+            }
+            case Action.DeleteKey(String producer, String key) -> send(producer, 1, -1, key);
+            case Action.Transact(String producer, var call) when call != TransactionCall.BEGIN ->
+                    Stream.ofNullable(producers.get(producer))
+                            .forEach(plan -> count(plan.topic(), -1, ""));
+            case Action.SendRecord(var record) -> count(record.topic(), -1, "");
+            default -> {}
+        }
+    }
+
+    private void send(String producer, int count, int partition, String key) {
+        ProducerPlan plan = producers.get(producer);
+        for (int i = 0; plan != null && i < Math.min(count, COUNTED_MAX); i++) {
+            long number = sent.merge(producer, 1L, Long::sum) - 1;
+            String own =
+                    key.isEmpty() && !plan.keys().isEmpty()
+                            ? plan.keys().get((int) (number % plan.keys().size()))
+                            : key;
+            count(plan.topic(), Math.max(partition, plan.partition()), own);
+        }
+    }
+
+    /// Without a key and a partition, a record may go to any. Kafka may create its topic.
+    private void count(String topic, int partition, String key) {
+        int all = partitions.merge(topic, 1, Math::max);
+        IntStream chosen =
+                partition >= 0
+                        ? IntStream.of(partition)
+                        : key.isEmpty()
+                                ? IntStream.range(0, all)
+                                : IntStream.of(KeyNumber.of(key) % all);
+        chosen.forEach(number -> records.merge(new TopicPartition(topic, number), 1L, Long::sum));
+    }
+
+    /// A consumer that writes has a result for each record, and perhaps a marker.
+    void addResults(ConsumerPlan plan) {
+        long read =
+                plan.topics().stream().mapToLong(topic -> fullest().getOrDefault(topic, 0L)).sum();
+        records.merge(
+                new TopicPartition(plan.output().topic(), 0),
+                read * (plan.output().isTransactional() ? 2 : 1),
+                Math::max);
+    }
+
+    /// The answer to a question needs its place, also after the last record.
+    void add(Spot offset) {
+        if (offset.thing() instanceof Subject.OfPartition(String topic, int number)) {
+            records.merge(new TopicPartition(topic, number), offset.offset() + 1, Math::max);
+        }
+    }
+
+    /// By topic.
+    private Map<String, Long> fullest() {
+        return records.entrySet().stream()
+                .collect(
+                        Collectors.toMap(
+                                each -> each.getKey().topic(), Map.Entry::getValue, Math::max));
+    }
+}

@@ -1,0 +1,167 @@
+package dev.vitrine.picture.scene;
+
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.ChangeableSetting;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Snapshot.Consumed;
+import dev.vitrine.projection.snapshot.Snapshot.GroupView;
+import dev.vitrine.projection.snapshot.Snapshot.Lag;
+import dev.vitrine.projection.snapshot.Snapshot.MemberView;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.workload.ConsumerPlan.Commit;
+import dev.vitrine.workload.ledger.GroupPosition;
+import dev.vitrine.workload.ledger.GroupPosition.Read;
+import dev.vitrine.workload.ledger.ReadRun;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// Finds out how far a group has read a partition.
+public record GroupReaders(StageContent content, RecordContents contents) {
+    public Reader of(GroupView group, TopicPartition id) {
+        List<ClientView> clients =
+                content.snapshot().clients().stream()
+                        .filter(client -> client.group().equals(group.name()))
+                        .toList();
+        Lag lag = lag(group, id);
+        long committed = lag == null ? Lag.UNKNOWN : lag.committed();
+        GroupPosition position = contents.position(group.name(), id);
+        // The ledger knows only the consumers of this process. Another one may have left long ago.
+        boolean isKnown =
+                clients.stream().allMatch(ClientView::inApp)
+                        && content.snapshot().topicUses().stream()
+                                .noneMatch(use -> !use.inApp() && use.group().equals(group.name()));
+        List<Read> reads = new ArrayList<>();
+        long passed = 0;
+        long knownFrom = isKnown && !clients.isEmpty() ? 0 : Long.MAX_VALUE;
+        if (position != null) {
+            passed = firstToCome(id, position, position.next());
+            knownFrom = isKnown ? position.knownFrom() : Long.MAX_VALUE;
+            reads.addAll(position.reads());
+            passed = hasJumped(id, position, committed) ? committed : passed;
+            // In a lesson the last ones are still on their way to the consumer.
+            for (long end = position.next(); !reads.isEmpty(); end = reads.removeLast().offset()) {
+                if (reads.getLast().offset() < passed || reads.getLast().offset() >= end) {
+                    break;
+                }
+            }
+        } else if (!Reader.has(
+                clients, ChangeableSetting.COMMIT, Commit.BEFORE_PROCESSING.text())) {
+            // It began at the end of the log.
+            passed = committed;
+        }
+        return new Reader(
+                group,
+                lag == null ? Lag.UNKNOWN : next(group, lag),
+                committed,
+                (lag != null && owner(group, lag) != null)
+                        || clients.stream()
+                                .anyMatch(each ->
+                                        content.snapshot().chosenBy(each.name()).contains(id)),
+                clients,
+                reads,
+                position == null ? -1 : restart(id, position),
+                passed,
+                knownFrom,
+                ClientColours.of(group));
+    }
+
+    private int restart(TopicPartition id, GroupPosition position) {
+        ClientView last = content.snapshot().client(position.consumer());
+        long before = last == null ? 0 : last.run().recordsBefore();
+        if (before == 0) {
+            return -1;
+        }
+        List<ReadRun> runs = contents.readsSince(position.consumer(), before);
+        long since =
+                runs.stream()
+                        .filter(run -> run.id().equals(id))
+                        .mapToLong(run -> run.to() - run.from())
+                        .sum();
+        int reads = position.reads().size();
+        // The ledger keeps only the latest runs.
+        return since > 0 && since < reads && runs.getFirst().before() == before
+                ? reads - (int) since
+                : -1;
+    }
+
+    /// The first record that has not arrived at the consumer in the picture; otherwise `next`. The
+    /// ledger knows a read before the consumer reports it, and only the report starts its way.
+    private long firstToCome(TopicPartition id, GroupPosition position, long next) {
+        long first = content.firstOnTheWay(id, position.consumer(), next);
+        ClientView consumer = content.snapshot().client(position.consumer());
+        boolean travels = content.options().isLesson() && !content.isStill();
+        if (!travels || consumer == null || !consumer.inApp()) {
+            return first;
+        }
+        Consumed totals = consumer.consumed();
+        long arrived =
+                Math.max(consumer.run().recordsBefore(), totals == null ? 0 : totals.consumed());
+        return contents.readsSince(consumer.name(), arrived).stream()
+                .filter(run -> run.id().equals(id))
+                .mapToLong(ReadRun::from)
+                .reduce(first, Math::min);
+    }
+
+    /// Whether a group has jumped over deleted records, and has read nothing since.
+    private boolean hasJumped(TopicPartition id, GroupPosition position, long committed) {
+        PartitionView view = content.snapshot().partition(id.topic(), id.partition());
+        ReplicaView log = view == null ? null : view.log(view.leader());
+        return log != null
+                && position.next() < log.logStartOffset()
+                && committed >= log.logStartOffset();
+    }
+
+    private static @Nullable Lag lag(GroupView group, TopicPartition id) {
+        return group.lags().stream().filter(lag -> lag.id().equals(id)).findFirst().orElse(null);
+    }
+
+    /// The position of the consumer that owns the partition, as the ledger knows it. It knows only
+    /// this process's consumers, and only after their first read. Without an owner it is the
+    /// committed offset, where the next owner starts.
+    private long next(GroupView group, Lag lag) {
+        ClientView owner = owner(group, lag);
+        if (owner == null) {
+            return lag.committed();
+        }
+        GroupPosition position = contents.position(group.name(), lag.id());
+        if (position != null && position.consumer().equals(owner.name())) {
+            PartitionView view =
+                    content.snapshot().partition(lag.id().topic(), lag.id().partition());
+            ReplicaView log = view == null ? null : view.log(view.leader());
+            if (hasJumped(lag.id(), position, lag.committed())
+                    || position.endsLate(lag.committed())) {
+                return lag.committed();
+            }
+            long next = log == null ? position.next() : log.afterMarkers(position.next());
+            return firstToCome(lag.id(), position, next);
+        }
+        // A program fetches ahead of its work, so its fetches count only without a commit.
+        return owner.inApp()
+                ? lag.committed()
+                : lag.committed() >= 0
+                        ? -1
+                        : content.snapshot()
+                                .usage()
+                                .position(group.name(), lag.id(), content.snapshot().atMs());
+    }
+
+    private @Nullable ClientView owner(GroupView group, Lag lag) {
+        if (Membership.unowned(group).contains(lag.id())) {
+            return null;
+        }
+        for (MemberView member : group.members()) {
+            if (member.memberId().equals(lag.memberId())) {
+                return content.snapshot().clients().stream()
+                        .filter(client -> client.name().equals(Membership.clientOf(group, member)))
+                        .filter(ClientView::isHere)
+                        .findFirst()
+                        .orElse(null);
+            }
+        }
+        return null;
+    }
+}

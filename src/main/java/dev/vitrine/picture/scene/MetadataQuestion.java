@@ -1,0 +1,61 @@
+package dev.vitrine.picture.scene;
+
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.projection.snapshot.ClientMetadata;
+import dev.vitrine.projection.snapshot.Delivery;
+import dev.vitrine.projection.snapshot.Delivery.Attempt;
+import dev.vitrine.projection.snapshot.RequestApi;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Snapshot.Message;
+import dev.vitrine.projection.snapshot.Snapshot.Outcome;
+import dev.vitrine.projection.snapshot.Subject;
+
+import java.util.List;
+import java.util.Optional;
+
+/// A producer's last request for metadata, as an [Exchange]. Producers ask all the time, so it is
+/// shown only while a text refers to it.
+final class MetadataQuestion {
+    private MetadataQuestion() {}
+
+    static Optional<Exchange> of(StageContent content, ClientView producer) {
+        ClientMetadata metadata = content.snapshot().metadataOf(producer.name());
+        if (metadata == null
+                || metadata.leaders().size() != 1
+                || metadata.leaders().getFirst().node() < 0
+                || !content.options()
+                        .refersTo(Sign.METADATA, new Subject.OfClient(producer.name()))) {
+            return Optional.empty();
+        }
+        ClientMetadata.Leader leader = metadata.leaders().getFirst();
+        for (Message each : content.snapshot().messages().reversed()) {
+            if (each.from().equals(producer.name()) && each.outcome() == Outcome.ANSWERED) {
+                if (each.isError()) {
+                    // A refusal can name the leader, too.
+                    return Optional.empty();
+                }
+                if (RequestApi.of(each.api()) == RequestApi.METADATA) {
+                    return Optional.of(exchange(producer, each.to(), leader));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    /// The line to the leader also carries the records.
+    private static Exchange exchange(ClientView producer, int node, ClientMetadata.Leader leader) {
+        List<TopicPartition> written = node == leader.node() ? List.of(leader.id()) : List.of();
+        Attempt attempt =
+                new Attempt(
+                        node,
+                        written,
+                        Delivery.Result.STORED,
+                        "",
+                        1,
+                        leader.node(),
+                        Attempt.UNKNOWN,
+                        false);
+        return new Exchange(producer, Exchange.Kind.METADATA, attempt, 0);
+    }
+}

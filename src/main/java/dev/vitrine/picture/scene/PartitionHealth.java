@@ -1,0 +1,62 @@
+package dev.vitrine.picture.scene;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.NumberFormats;
+import dev.vitrine.projection.snapshot.Snapshot.NodeView;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+
+import java.util.Comparator;
+import java.util.List;
+
+/// What is wrong with a partition, seen from one of its replicas; worst first.
+public enum PartitionHealth {
+    /// It has no leader, or the leader is not running.
+    NO_LEADER,
+    /// This replica is not in sync.
+    OUT_OF_SYNC,
+    /// Another replica is not in sync.
+    UNDER_REPLICATED,
+    /// Its leader is not the preferred one.
+    NOT_PREFERRED,
+    NONE;
+
+    public static PartitionHealth of(StageContent content, NodeView node, PartitionView partition) {
+        if (!content.isUp(partition.leader())) {
+            return NO_LEADER;
+        }
+        if (!partition.isr().contains(node.id())) {
+            return OUT_OF_SYNC;
+        }
+        if (partition.isUnderReplicated()) {
+            return UNDER_REPLICATED;
+        }
+        return partition.leader() == partition.preferredLeader() ? NONE : NOT_PREFERRED;
+    }
+
+    /// The partitions on a node, unhealthy ones first, otherwise in their usual order.
+    public static List<PartitionView> first(StageContent content, NodeView node) {
+        return content.rowsOn(node.id()).stream()
+                .sorted(Comparator.comparing(partition -> of(content, node, partition)))
+                .toList();
+    }
+
+    Ink ink() {
+        return switch (this) {
+            case NO_LEADER -> Ink.DANGER_TEXT;
+            case OUT_OF_SYNC, UNDER_REPLICATED -> Ink.WARNING_TEXT;
+            case NOT_PREFERRED, NONE -> Ink.MUTED;
+        };
+    }
+
+    /// The text that counts the partitions that do not fit.
+    public static String rest(long troubled, long healthy) {
+        String well = say("%s healthy {partition|partitions}", NumberFormats.grouped(healthy));
+        if (troubled == 0) {
+            return "+ " + well;
+        }
+        return say("+ %s unhealthy", NumberFormats.grouped(troubled))
+                + (healthy == 0 ? "" : " · " + well);
+    }
+}

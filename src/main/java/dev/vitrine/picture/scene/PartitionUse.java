@@ -1,0 +1,124 @@
+package dev.vitrine.picture.scene;
+
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.projection.snapshot.ClientMetadata;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Snapshot.GroupView;
+import dev.vitrine.projection.snapshot.Snapshot.Link;
+import dev.vitrine.projection.snapshot.Snapshot.MemberView;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Snapshot.Produced;
+import dev.vitrine.projection.snapshot.Snapshot.TopicView;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/// A partition that a client writes or reads, and the broker that it asks for that. A lesson draws
+/// one wire for each.
+///
+/// @param node -1 for none
+public record PartitionUse(String client, boolean writes, TopicPartition id, int node) {
+    public static List<PartitionUse> of(StageContent content) {
+        List<PartitionUse> uses = new ArrayList<>();
+        for (ClientView client : content.snapshot().clients()) {
+            if (!client.isHere()) {
+                continue;
+            }
+            if (client.produces()) {
+                uses.addAll(ofProducer(content, client));
+            }
+            if (client.consumes()) {
+                for (TopicPartition id : read(content, client)) {
+                    uses.add(
+                            new PartitionUse(
+                                    client.name(), false, id, source(content, client, id)));
+                }
+            }
+        }
+        return uses;
+    }
+
+    public static List<PartitionUse> ofProducer(StageContent content, ClientView producer) {
+        return written(content, producer).stream()
+                .map(id ->
+                        new PartitionUse(producer.name(), true, id, target(content, producer, id)))
+                .toList();
+    }
+
+    /// The leader in the producer's metadata. Until a lesson explains metadata, the true leader.
+    private static int target(StageContent content, ClientView producer, TopicPartition id) {
+        ClientMetadata metadata = content.snapshot().metadataOf(producer.name());
+        if (metadata != null && content.options().explains(Term.METADATA)) {
+            for (ClientMetadata.Leader believed : metadata.leaders()) {
+                if (believed.id().equals(id)) {
+                    return believed.node();
+                }
+            }
+        }
+        return leader(content, id);
+    }
+
+    /// The partitions that the producer has written to: for a topic's only producer all that have
+    /// records. Where there is only one partition, the producer can only write to that one.
+    private static Set<TopicPartition> written(StageContent content, ClientView producer) {
+        Set<TopicPartition> written = new TreeSet<>();
+        producer.links().forEach(link -> written.addAll(link.produced()));
+        producer.delivery().attempts().forEach(each -> written.addAll(each.partitions()));
+        TopicView topic = content.snapshot().topic(producer.topic());
+        if (topic != null) {
+            Produced results = producer.produced();
+            boolean isAlone =
+                    content.snapshot().clients().stream()
+                                    .filter(each ->
+                                            each.produces() && each.topics().contains(topic.name()))
+                                    .count()
+                            == 1;
+            boolean hasSent = results != null && results.sent() > 0 && isAlone;
+            for (PartitionView each : topic.partitions()) {
+                boolean hasRecords = each.logs().stream().anyMatch(log -> log.logEndOffset() > 0);
+                if (topic.partitions().size() == 1 || (hasSent && hasRecords)) {
+                    written.add(each.id());
+                }
+            }
+        }
+        return written;
+    }
+
+    /// What it owns in its groups, or what it fetched lately without one.
+    private static Set<TopicPartition> read(StageContent content, ClientView consumer) {
+        Set<TopicPartition> read = new TreeSet<>();
+        boolean isMember = false;
+        for (GroupView group : content.groups()) {
+            for (MemberView member : group.members()) {
+                if (Membership.clientOf(group, member).equals(consumer.name())) {
+                    isMember = true;
+                    read.addAll(Membership.owned(group, member));
+                }
+            }
+        }
+        if (!isMember && consumer.group().isEmpty()) {
+            consumer.links().forEach(link -> read.addAll(link.fetched()));
+        }
+        return read;
+    }
+
+    private static int leader(StageContent content, TopicPartition id) {
+        PartitionView partition = content.snapshot().partition(id.topic(), id.partition());
+        return partition == null ? -1 : partition.leader();
+    }
+
+    /// The broker from which a consumer reads a partition: the leader, unless it recently fetched
+    /// only from a follower (KIP-392).
+    public static int source(StageContent content, ClientView client, TopicPartition id) {
+        int leader = leader(content, id);
+        List<Integer> asked =
+                client.links().stream()
+                        .filter(link -> link.fetched().contains(id))
+                        .map(Link::node)
+                        .toList();
+        return asked.isEmpty() || asked.contains(leader) ? leader : asked.getFirst();
+    }
+}

@@ -1,0 +1,29 @@
+package dev.vitrine.picture.scene;
+
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.workload.ConsumerPlan;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// A program that reads and writes: a consumer of the app and one of its own producers. A lesson
+/// draws it as one card, that of the consumer.
+public record Pipeline(ClientView reader, ClientView writer) {
+    /// None with the internals, where each client has its card.
+    static List<Pipeline> of(Snapshot snapshot, StageOptions options) {
+        List<Pipeline> all = new ArrayList<>();
+        for (ClientView reader :
+                options.showsInternals() ? List.<ClientView>of() : snapshot.clients()) {
+            if (reader.inApp() && reader.consumes() && !reader.produces()) {
+                for (String name : ConsumerPlan.producersOf(reader.name())) {
+                    ClientView writer = snapshot.client(name);
+                    if (writer != null && writer.inApp()) {
+                        all.add(new Pipeline(reader, writer));
+                    }
+                }
+            }
+        }
+        return all;
+    }
+}

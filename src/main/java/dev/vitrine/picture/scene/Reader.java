@@ -1,0 +1,85 @@
+package dev.vitrine.picture.scene;
+
+import dev.vitrine.lesson.ChangeableSetting;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Snapshot.GroupView;
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.workload.ConsumerPlan.Commit;
+import dev.vitrine.workload.ledger.GroupPosition.Read;
+
+import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.common.IsolationLevel;
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// A group on a partition.
+///
+/// @param next the offset that it reads next; -1 when unknown
+/// @param committed -1 for none
+/// @param hasOwner whether a member that is there owns the partition
+/// @param clients its consumers, also those that are gone
+/// @param reads the latest ones that have arrived, oldest first
+/// @param restart the index of the first of them since its consumer started again; -1 for none
+/// @param passed it has read or skipped the records before this offset
+/// @param knownFrom from this offset on a record without a read was never read
+/// @param colour for its marks
+public record Reader(
+        GroupView group,
+        long next,
+        long committed,
+        boolean hasOwner,
+        List<ClientView> clients,
+        List<Read> reads,
+        int restart,
+        long passed,
+        long knownFrom,
+        ClientColours.Colour colour) {
+    private static final String READ_COMMITTED = IsolationLevel.READ_COMMITTED.toString();
+
+    /// Whether an open transaction stops the consumers with `read_committed`.
+    public static boolean isHeldBack(@Nullable ReplicaView log) {
+        return log != null && log.lastStableOffset() < log.highWatermark();
+    }
+
+    /// Whether its consumers read with `read_committed`.
+    public boolean skipsAborted() {
+        return has(clients, ConsumerConfig.ISOLATION_LEVEL_CONFIG, READ_COMMITTED);
+    }
+
+    /// Whether its consumers commit records before they process them.
+    public boolean commitsFirst() {
+        return has(clients, ChangeableSetting.COMMIT, Commit.BEFORE_PROCESSING.text());
+    }
+
+    /// Whether its consumers commit records after they have processed them.
+    public boolean commitsLast() {
+        return has(clients, ChangeableSetting.COMMIT, Commit.AFTER_PROCESSING.text());
+    }
+
+    /// A sign that belongs to the group, its consumers and a replica.
+    public SignMeaning meaning(Sign sign, Ink ink, Subject replica) {
+        List<Subject> about = new ArrayList<>();
+        about.add(new Subject.OfGroup(group.name()));
+        clients.forEach(client -> about.add(new Subject.OfClient(client.name())));
+        about.add(replica);
+        return new SignMeaning(sign, List.copyOf(about), null, ink);
+    }
+
+    public Ink ink() {
+        return colour.fill();
+    }
+
+    public Ink textInk() {
+        return colour.text();
+    }
+
+    static boolean has(List<ClientView> clients, String setting, String value) {
+        return clients.stream().anyMatch(client -> value.equals(client.settings().get(setting)));
+    }
+}

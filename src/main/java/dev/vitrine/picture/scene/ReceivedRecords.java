@@ -1,0 +1,15 @@
+package dev.vitrine.picture.scene;
+
+import dev.vitrine.workload.ReceivedRecord;
+
+import java.util.List;
+
+/// Access to the records that the consumers of a lesson received. A snapshot does not contain them.
+/// For the JavaFX thread; answers at once.
+public interface ReceivedRecords {
+    ReceivedRecords NONE = (consumer, received, recordsMax) -> List.of();
+
+    /// The newest of the first `received` records of a consumer, in the order in which it received
+    /// them.
+    List<ReceivedRecord> newest(String consumer, long received, int recordsMax);
+}

@@ -1,0 +1,87 @@
+package dev.vitrine.picture.scene;
+
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.picture.logs.LogRecords;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.run.RecordRow;
+import dev.vitrine.workload.ledger.GroupPosition;
+import dev.vitrine.workload.ledger.ReadRun;
+import dev.vitrine.workload.ledger.RecordFate;
+import dev.vitrine.workload.ledger.RecordId;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+
+/// What the stage knows of the records and their readers. All methods return at once.
+public interface RecordContents extends LogRecords {
+    /// Requests the records of a replica between two offsets, if they are unknown.
+    ///
+    /// @param up whether its node runs
+    /// @param to exclusive
+    void want(PartitionView partition, ReplicaView log, boolean up, long from, long to);
+
+    /// What became of a record; null when nothing is known.
+    @Nullable RecordFate fate(RecordId id);
+
+    /// How far a group of this process has read a partition; null when nothing is known.
+    @Nullable GroupPosition position(String group, TopicPartition partition);
+
+    /// What a consumer of this process read after its first `count` records, as far as it is known.
+    List<ReadRun> readsSince(String consumer, long count);
+
+    /// Repeats requests that had to wait.
+    ///
+    /// @return whether some still wait
+    boolean ask();
+
+    /// Grows when contents have arrived.
+    long version();
+
+    /// Knows no contents.
+    RecordContents NONE =
+            new Fixed() {
+                @Override
+                public @Nullable RecordRow row(ReplicaView log, long offset) {
+                    return null;
+                }
+
+                @Override
+                public boolean isGap(ReplicaView log, long offset) {
+                    return false;
+                }
+
+                @Override
+                public @Nullable RecordFate fate(RecordId id) {
+                    return null;
+                }
+
+                @Override
+                public @Nullable GroupPosition position(String group, TopicPartition partition) {
+                    return null;
+                }
+            };
+
+    /// Contents that are known from the start and never change.
+    interface Fixed extends RecordContents {
+        @Override
+        default void want(
+                PartitionView partition, ReplicaView log, boolean up, long from, long to) {}
+
+        @Override
+        default List<ReadRun> readsSince(String consumer, long count) {
+            return List.of();
+        }
+
+        @Override
+        default boolean ask() {
+            return false;
+        }
+
+        @Override
+        default long version() {
+            return 0;
+        }
+    }
+}

@@ -1,0 +1,247 @@
+package dev.vitrine.picture.scene;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.event.Event;
+import dev.vitrine.fault.Fault;
+import dev.vitrine.fault.LinkEnd;
+import dev.vitrine.fault.Links;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.picture.logs.LogRow;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.projection.fold.SettingsFold;
+import dev.vitrine.projection.snapshot.FrameTraffic.Held;
+import dev.vitrine.projection.snapshot.Obstacles.LinkFault;
+import dev.vitrine.projection.snapshot.RequestApi;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.projection.snapshot.Snapshot.NodeView;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Snapshot.Range;
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.projection.snapshot.Subject;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// What the signs of replication need to know about a partition.
+public record Replication(StageContent content, PartitionView partition) {
+    private static final int FETCH = Fault.apiNames().indexOf(RequestApi.FETCH.name());
+
+    /// The only partition of the stage, if it has several replicas. Then a broker's card stands for
+    /// its replica.
+    public static Optional<Replication> ofOnly(StageContent content) {
+        List<PartitionView> all = content.partitions();
+        return all.size() == 1 && all.getFirst().replicas().size() > 1
+                ? Optional.of(new Replication(content, all.getFirst()))
+                : Optional.empty();
+    }
+
+    public Subject.OfReplica replica(int node) {
+        return new Subject.OfReplica(partition.id().topic(), partition.id().partition(), node);
+    }
+
+    public Subject.OfPartition subject() {
+        return new Subject.OfPartition(partition.id().topic(), partition.id().partition());
+    }
+
+    /// The running followers of a running leader.
+    public List<Integer> followers() {
+        return partition.replicas().stream()
+                .filter(node -> node != partition.leader())
+                .filter(node -> content.isUp(node) && content.isUp(partition.leader()))
+                .toList();
+    }
+
+    /// Whether a fault holds or cuts the fetches of a running follower.
+    public boolean isStopped(int follower) {
+        return stoppedSinceMs(follower).isPresent();
+    }
+
+    /// Whether a running follower can fetch: no fault stops it, and neither it nor its leader is
+    /// paused.
+    public boolean copies(int follower) {
+        return !isStopped(follower)
+                && content.snapshot().nodes().stream()
+                        .noneMatch(node ->
+                                node.state() == Snapshot.NodeState.PAUSED
+                                        && (node.id() == follower
+                                                || node.id() == partition.leader()));
+    }
+
+    public OptionalLong stoppedSinceMs(int follower) {
+        if (!followers().contains(follower)) {
+            return OptionalLong.empty();
+        }
+        LinkEnd from = LinkEnd.of(follower);
+        LinkEnd to = LinkEnd.of(partition.leader());
+        return content.snapshot().diagnostics().obstacles().linkFaults().stream()
+                .filter(each -> stops(Links.CLEAR.with(each.fault()), from, to))
+                .mapToLong(LinkFault::sinceMs)
+                .min();
+    }
+
+    /// Whether a frame is a follower's fetch, or the answer to one, that is held.
+    public static boolean isHeldCopy(Held frame) {
+        return frame.isHeld()
+                && frame.apiKey() == FETCH
+                && !frame.toController()
+                && frame.from() != Event.OUTSIDE
+                && frame.to() != Event.OUTSIDE;
+    }
+
+    private static boolean stops(Links links, LinkEnd follower, LinkEnd leader) {
+        return links.isHeld(FETCH, follower, leader, false)
+                || links.isCut(follower, leader)
+                || links.isCut(leader, follower);
+    }
+
+    /// Whether the lesson has explained `min.insync.replicas`, and fewer replicas are in sync.
+    public boolean hasTooFew() {
+        return explainsMinimum() && partition.isr().size() < minimum();
+    }
+
+    public boolean explainsMinimum() {
+        return content.options().explains(Term.MIN_INSYNC_REPLICAS);
+    }
+
+    public int minimum() {
+        return SettingsFold.minInSyncOf(content.snapshot(), partition);
+    }
+
+    /// `in sync: brokers 1, 2`, or `2 in sync, needs 2` once the minimum is explained; or that
+    /// nobody leads.
+    public String inSyncText() {
+        if (partition.isOffline()) {
+            List<Integer> awaited = awaited();
+            return awaited.size() == 1
+                    ? say("no leader: waiting for broker %s, the last in sync", awaited.getFirst())
+                    : say("no leader");
+        }
+        List<Integer> isr = partition.isr();
+        if (explainsMinimum()) {
+            return say("%s in sync, needs %s", isr.size(), minimum());
+        }
+        return isr.isEmpty()
+                ? say("none in sync")
+                : say(
+                        "in sync: {1$broker|brokers} %2$s",
+                        isr.size(), listed(isr.stream().sorted().toList()));
+    }
+
+    /// `in sync: 1, 3`, with the minimum once that is explained.
+    public String membersText() {
+        String members = listed(partition.isr().stream().sorted().toList());
+        return explainsMinimum()
+                ? say("in sync: %s (minimum %s)", members, minimum())
+                : say("in sync: %s", members);
+    }
+
+    /// The replicas that could lead, while nobody does although another replica runs.
+    public List<Integer> awaited() {
+        boolean waits =
+                partition.isOffline()
+                        && partition.replicas().stream()
+                                .anyMatch(node ->
+                                        content.isUp(node) && !partition.elr().contains(node));
+        return waits ? partition.elr() : List.of();
+    }
+
+    /// Whether a text refers to a sign of a broker's replica.
+    public boolean isNamed(Sign sign, int node) {
+        return content.options().refersTo(sign, new Subject.OfNode(node));
+    }
+
+    /// The colour of the in-sync frame.
+    public Ink inSyncInk() {
+        return isBad() ? Ink.DANGER : Ink.GOOD;
+    }
+
+    public Ink inSyncTextInk() {
+        return isBad() ? Ink.DANGER_TEXT : Ink.GOOD_TEXT;
+    }
+
+    private boolean isBad() {
+        return hasTooFew() || partition.isr().isEmpty() || partition.isOffline();
+    }
+
+    /// The records that a follower is shown to lack. One that is in sync and can fetch lacks
+    /// records only for a moment, so that needs a text.
+    public Range missing(ReplicaView log) {
+        boolean isNews = !partition.isr().contains(log.node()) || isStopped(log.node());
+        boolean isShown =
+                (content.options()
+                                        .refersTo(
+                                                SignMeaning.of(
+                                                        Sign.BEHIND, Ink.TEXT, replica(log.node())))
+                                && partition.replicas().contains(log.node()))
+                        || (followers().contains(log.node())
+                                && isNews
+                                && (content.options().explains(Term.FOLLOWER)
+                                        || content.options().explains(Term.ISR)));
+        return new Range(
+                log.logEndOffset(), Math.max(log.logEndOffset(), isShown ? partition.logEnd() : 0));
+    }
+
+    /// The lost records after the leader's last one that no log shows, because their disk is gone.
+    public Range lostEverywhere() {
+        long to = partition.logEnd();
+        if (partition.logs().stream()
+                .allMatch(log -> log.lost().isEmpty() && log.ghosts().isEmpty())) {
+            for (Range lost : partition.lost()) {
+                to = lost.from() == to ? lost.to() : to;
+            }
+        }
+        return new Range(partition.logEnd(), to);
+    }
+
+    /// The rack of a broker; empty while racks are not explained.
+    public String rack(int node) {
+        NodeView broker = content.snapshot().node(node);
+        return broker != null && content.options().explains(Term.RACK) ? broker.rack() : "";
+    }
+
+    public boolean hasRacks() {
+        return partition.replicas().stream().noneMatch(node -> rack(node).isEmpty());
+    }
+
+    /// The first offset of a stopped broker's log that the leader has not copied; [LogRow#NEVER] if
+    /// there is none, or no leader.
+    public long notCopiedFrom(ReplicaView log) {
+        ReplicaView leader = partition.log(partition.leader());
+        return leader == null ? LogRow.NEVER : differsFrom(log, leader);
+    }
+
+    /// The first offset of a log from which on no other log has its records.
+    public long onlyCopyFrom(ReplicaView log) {
+        return partition.logs().stream()
+                .filter(other -> other.node() != log.node())
+                .mapToLong(other -> differsFrom(log, other))
+                .reduce(log.logStartOffset(), Math::max);
+    }
+
+    private static long differsFrom(ReplicaView log, ReplicaView other) {
+        // Two logs begin to differ only where one of them ends or starts an epoch.
+        return Stream.concat(
+                        Stream.of(other.logEndOffset()),
+                        Stream.concat(log.epochs().stream(), other.epochs().stream())
+                                .map(start -> start.startOffset()))
+                .filter(offset -> offset < log.logEndOffset() && differ(log, other, offset))
+                .min(Long::compare)
+                .orElse(LogRow.NEVER);
+    }
+
+    private static boolean differ(ReplicaView log, ReplicaView other, long offset) {
+        int own = log.epochAt(offset);
+        int its = other.epochAt(offset);
+        return offset >= other.logEndOffset() || (own >= 0 && its >= 0 && own != its);
+    }
+
+    public static String listed(List<Integer> nodes) {
+        return nodes.stream().map(String::valueOf).collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,57 @@
+package dev.vitrine.picture.scene;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.event.ShareChange;
+import dev.vitrine.lesson.ShownNames;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.projection.snapshot.ShareSpan;
+import dev.vitrine.projection.snapshot.Snapshot.GroupView;
+import dev.vitrine.projection.snapshot.Subject;
+
+/// The colour, the sign and the words for some records of a share group.
+public record ShareState(GroupView group, ShareSpan span) {
+    /// Only a member that holds or has finished the records is named.
+    public String byWhom(ShownNames names) {
+        return switch (span.state()) {
+            case ACQUIRED, ACKNOWLEDGED -> names.of(span.client());
+            case AVAILABLE -> say("again");
+            case ARCHIVED ->
+                    span.change() == null
+                            ? ""
+                            : span.change() == ShareChange.REJECTED
+                                    ? say("rejected")
+                                    : say("at limit");
+        };
+    }
+
+    public Ink ink() {
+        return switch (span.state()) {
+            case ACQUIRED -> ClientColours.ink(group);
+            case ACKNOWLEDGED -> Ink.GOOD_TEXT;
+            case AVAILABLE -> Ink.WARNING_TEXT;
+            case ARCHIVED -> Ink.DANGER_TEXT;
+        };
+    }
+
+    public Sign sign() {
+        return switch (span.state()) {
+            case ACQUIRED -> Sign.LOCKED;
+            case ACKNOWLEDGED -> Sign.ACCEPTED;
+            case AVAILABLE -> Sign.AVAILABLE;
+            case ARCHIVED -> Sign.ARCHIVED;
+        };
+    }
+
+    /// A sign that belongs to the group, the member and a replica.
+    public SignMeaning meaning(Sign sign, Subject replica) {
+        return SignMeaning.of(
+                sign,
+                ink(),
+                new Subject.OfGroup(group.name()),
+                new Subject.OfClient(span.client()),
+                replica);
+    }
+}

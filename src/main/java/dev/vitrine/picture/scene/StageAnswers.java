@@ -1,0 +1,114 @@
+package dev.vitrine.picture.scene;
+
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.Reference;
+import dev.vitrine.lesson.Spot;
+import dev.vitrine.picture.words.ShownQuestion;
+import dev.vitrine.projection.snapshot.Snapshot.Range;
+import dev.vitrine.projection.snapshot.Subject;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/// What the stage shows of a question whose answer is a place.
+///
+/// @param offered the places to click, in the order of [ShownQuestion#spots]; empty after the
+///   answer
+/// @param hasOthers whether some answers have no place
+/// @param own the place of the student's answer; null for none
+/// @param right the place of the right answer; null for none, and while it is not known
+/// @param isJudged whether the right answer is known
+/// @param waitsForOutput whether the student has yet to find the answer in the output of a command
+/// @param isOpen whether any question waits for the student, also one without places
+public record StageAnswers(
+        List<Spot> offered,
+        boolean hasOthers,
+        @Nullable Spot own,
+        @Nullable Spot right,
+        boolean isJudged,
+        boolean waitsForOutput,
+        boolean isOpen) {
+    public static final StageAnswers NONE = new StageAnswers(List.of(), false, null, null, false);
+
+    /// For a question that is not about an output.
+    public StageAnswers(
+            List<Spot> offered,
+            boolean hasOthers,
+            @Nullable Spot own,
+            @Nullable Spot right,
+            boolean isJudged) {
+        this(offered, hasOthers, own, right, isJudged, false, !offered.isEmpty());
+    }
+
+    /// Without an answer of the student the result has no marks.
+    ///
+    /// @param selected the answer that the student has selected and not given yet
+    public static StageAnswers of(@Nullable ShownQuestion asked, @Nullable Long selected) {
+        if (asked == null || asked.spots().isEmpty()) {
+            return new StageAnswers(
+                    List.of(),
+                    false,
+                    null,
+                    null,
+                    false,
+                    asked != null && asked.waitsForOutput(),
+                    asked != null && asked.waits());
+        }
+        if (asked.waits()) {
+            List<Spot> offered = List.copyOf(asked.spots().values());
+            boolean hasOthers = asked.choices().size() > offered.size();
+            return new StageAnswers(offered, hasOthers, spot(asked, selected), null, false);
+        }
+        if (asked.given() == null) {
+            return NONE;
+        }
+        Spot own = spot(asked, asked.given());
+        Spot right = spot(asked, asked.right());
+        // A wrong answer may name the right place, for a wrong reason.
+        boolean seemsRight = !asked.isRight() && Objects.equals(own, right);
+        return new StageAnswers(
+                List.of(), false, seemsRight ? null : own, right, asked.right() != null);
+    }
+
+    private static @Nullable Spot spot(ShownQuestion asked, @Nullable Long answer) {
+        return answer == null ? null : asked.spots().get(answer);
+    }
+
+    /// Whether the sign of a reference must wait for the student's answer. A sign of the
+    /// explanation must if it is at an offered place, or if the answer is true already and only has
+    /// to be found in an output.
+    boolean isGivenAwayBy(Reference reference) {
+        return reference.isResult()
+                && reference.sign() != null
+                && (waitsForOutput || offered.stream().anyMatch(spot -> names(reference, spot)));
+    }
+
+    private static boolean names(Reference reference, Spot spot) {
+        Range offsets = reference.offsets();
+        return reference.subjects().contains(spot.thing())
+                && (!spot.isOffset()
+                        || (offsets != null
+                                && offsets.from() <= spot.offset()
+                                && spot.offset() < offsets.to()));
+    }
+
+    /// Each place that the stage has to show.
+    Stream<Spot> all() {
+        return Stream.concat(offered.stream(), Stream.of(own, right).filter(Objects::nonNull))
+                .distinct();
+    }
+
+    /// Those of them that are offsets of a partition.
+    public List<Spot> in(TopicPartition id) {
+        Subject partition = new Subject.OfPartition(id.topic(), id.partition());
+        return all().filter(each -> each.isOffset() && each.thing().equals(partition)).toList();
+    }
+
+    /// One past the highest of these offsets; 0 if there is none.
+    public long end(TopicPartition id) {
+        return in(id).stream().mapToLong(each -> each.offset() + 1).max().orElse(0);
+    }
+}

@@ -1,0 +1,621 @@
+package dev.vitrine.picture.scene;
+
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.Action;
+import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.Reference;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.picture.motion.timing.RecordFlow;
+import dev.vitrine.picture.motion.timing.RecordFlow.Way;
+import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.picture.signs.Note;
+import dev.vitrine.projection.snapshot.Majority;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Snapshot.GroupView;
+import dev.vitrine.projection.snapshot.Snapshot.NodeState;
+import dev.vitrine.projection.snapshot.Snapshot.NodeView;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Snapshot.TopicView;
+import dev.vitrine.projection.snapshot.Subject;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// The nodes, partitions, clients and groups on the stage, in their order.
+public final class StageContent {
+    private final Snapshot snapshot;
+    private final long nowMs;
+    private final StageOptions options;
+    private final List<Way> ways;
+    private final List<NodeView> brokers;
+    private final List<NodeView> controllers;
+    private final Map<Integer, List<PartitionView>> rows = new LinkedHashMap<>();
+    private final Map<Integer, List<PartitionView>> internal = new LinkedHashMap<>();
+    private final Hues hues;
+    private final List<TopicView> topics = new ArrayList<>();
+    private final Set<Integer> up = new TreeSet<>();
+    private final Set<Integer> lagging = new TreeSet<>();
+    private final List<ClientView> left = new ArrayList<>();
+    private final List<ClientView> right = new ArrayList<>();
+    private final ReadingGroups readingGroups;
+    private final @Nullable StepNeeds needs;
+    private final Outlook outlook;
+    private final boolean isFocused;
+    private final LeftOut leftOut;
+    private final @Nullable TopicPartition opened;
+    private final List<Pipeline> pipelines;
+    private final Traces traces;
+    private ReaderRoom readerRoom = ReaderRoom.TIGHT;
+    private boolean isStill = true;
+    private long pulsingEndMs = Long.MAX_VALUE;
+    private boolean isExplored;
+    private boolean hasRoomForSigns;
+    private Lesson.Picture picture = Lesson.Picture.CARDS;
+    private boolean isNarrow;
+    private Set<Sign> implied = Set.of();
+    private boolean joinsBrokers;
+
+    /// With everything that the snapshot has.
+    public StageContent(Snapshot snapshot, long nowMs, StageOptions options, List<Way> ways) {
+        this(snapshot, nowMs, options, null, null, ways);
+    }
+
+    /// @param needs of the step of a lesson; null to show everything
+    /// @param opened the only partition to show; null for all
+    /// @param ways the records that are on their way in a lesson
+    public StageContent(
+            Snapshot snapshot,
+            long nowMs,
+            StageOptions options,
+            @Nullable StepNeeds needs,
+            @Nullable TopicPartition opened,
+            List<Way> ways) {
+        this.opened = opened;
+        this.needs = needs;
+        this.outlook = needs == null ? Outlook.NONE : needs.outlook();
+        this.isFocused = !options.references().isEmpty() || !outlook.references().isEmpty();
+        if (opened != null) {
+            this.leftOut = LeftOut.besides(opened.topic(), snapshot);
+        } else {
+            this.leftOut = needs == null ? LeftOut.NOTHING : LeftOut.of(needs, options, snapshot);
+        }
+        this.ways = ways;
+        this.snapshot = snapshot;
+        this.nowMs = nowMs;
+        this.options = options;
+        this.hues = new Hues(snapshot, options.isLesson());
+        this.traces = new Traces(snapshot, nowMs, !options.isLesson());
+        this.readingGroups =
+                new ReadingGroups(snapshot, references().toList(), outlook.consumers());
+        this.brokers = snapshot.nodes().stream().filter(NodeView::broker).toList();
+        this.controllers = ShownControllers.of(this);
+        for (NodeView node : brokers) {
+            rows.put(node.id(), new ArrayList<>());
+            internal.put(node.id(), new ArrayList<>());
+            if (node.isUp()) {
+                up.add(node.id());
+            }
+        }
+        List<TopicView> ordered = new ArrayList<>(snapshot.topics());
+        ordered.replaceAll(this::withShownPartitions);
+        ordered.sort(
+                options.isLesson()
+                        ? Comparator.comparingInt(TopicView::ordinal)
+                        : TopicView.USERS_FIRST);
+        for (TopicView topic : ordered) {
+
+            if (leftOut.topics().contains(topic.name())) {
+                continue;
+            }
+            if (!topic.internal()) {
+                topics.add(topic);
+            }
+            if (topic.internal() && !options.explains(Term.INTERNAL_TOPIC)) {
+                continue;
+            }
+            Map<Integer, List<PartitionView>> kind = topic.internal() ? internal : rows;
+            for (PartitionView partition : topic.partitions()) {
+                for (int node : homesOf(partition)) {
+                    List<PartitionView> here = kind.get(node);
+                    if (here != null) {
+                        here.add(partition);
+                    }
+                }
+            }
+        }
+        this.pipelines = Pipeline.of(snapshot, options);
+        for (ClientView client : clients()) {
+            if (pipelines.stream().anyMatch(each -> each.writer().name().equals(client.name()))) {
+                continue;
+            }
+            if (!client.consumes() || client.produces()) {
+                left.add(client);
+            } else if (!isMember(client)) {
+                right.add(client);
+            }
+        }
+        findLagging();
+    }
+
+    private TopicView withShownPartitions(TopicView topic) {
+        return opened == null || topic.internal()
+                ? topic
+                : topic.withPartitions(
+                        topic.partitions().stream()
+                                .filter(each -> each.id().equals(opened))
+                                .toList());
+    }
+
+    /// The nodes that are assigned a replica or still have its log.
+    private static Set<Integer> homesOf(PartitionView partition) {
+        TreeSet<Integer> nodes = new TreeSet<>(partition.replicas());
+        partition.logs().forEach(log -> nodes.add(log.node()));
+        return nodes;
+    }
+
+    private boolean isMember(ClientView client) {
+        return snapshot.groups().stream()
+                .flatMap(group -> group.members().stream())
+                .anyMatch(member -> member.clientId().equals(client.name()));
+    }
+
+    public Snapshot snapshot() {
+        return snapshot;
+    }
+
+    public @Nullable StepNeeds needs() {
+        return needs;
+    }
+
+    public Traces traces() {
+        return traces;
+    }
+
+    public Outlook outlook() {
+        return outlook;
+    }
+
+    /// Whether texts refer to the stage. Then it leaves out what they do not need.
+    public boolean isFocused() {
+        return isFocused;
+    }
+
+    /// Those of the step, and of the rest of its chapter.
+    public Stream<Reference> references() {
+        return Stream.concat(options.references().stream(), outlook.references().stream());
+    }
+
+    /// Whether a text of the step refers to one of these signs.
+    public boolean names(Sign... signs) {
+        return has(options.references(), signs);
+    }
+
+    /// Whether a sign is one of the step's [ImpliedSigns].
+    public boolean implies(Sign sign) {
+        return implied.contains(sign);
+    }
+
+    /// Whether the step refers to a thing, or to a sign of it.
+    public boolean names(Subject thing) {
+        return options.references().stream().anyMatch(each -> each.subjects().contains(thing));
+    }
+
+    /// Whether a group or one of its consumers is such a thing.
+    private boolean has(GroupView group, Predicate<Subject> wanted) {
+        return wanted.test(new Subject.OfGroup(group.name()))
+                || snapshot.clients().stream()
+                        .anyMatch(each ->
+                                each.group().equals(group.name())
+                                        && wanted.test(new Subject.OfClient(each.name())));
+    }
+
+    /// Whether the step names a group or one of its members, or acts on one.
+    public boolean isAbout(GroupView group) {
+        return !isFocused
+                || needs == null
+                || has(group, this::names)
+                || has(group, needs.now()::contains);
+    }
+
+    /// A note that is [#marked].
+    public Note note(String id, Note.Look look, SignMeaning meaning, String... forms) {
+        return marked(Note.of(id, look, meaning, forms));
+    }
+
+    /// Whether the step names other groups of a partition, or names none and acts on others.
+    public boolean isBesideThePoint(GroupView group, TopicPartition id) {
+        List<GroupView> all = readingGroups.shown(id);
+        Predicate<Subject> wanted =
+                needs == null || all.stream().anyMatch(each -> has(each, this::names))
+                        ? this::names
+                        : needs.now()::contains;
+        // A step about transactions compares what the groups get.
+        return isFocused
+                && !implies(Sign.ISOLATION)
+                && !has(group, wanted)
+                && all.stream().anyMatch(each -> has(each, wanted));
+    }
+
+    /// Whether a text of the chapter refers to one of these signs.
+    public boolean chapterNames(Sign... signs) {
+        return names(signs) || has(outlook.references(), signs);
+    }
+
+    /// Whether the step shows one of these signs: it refers to it, or the stage is not focused.
+    public boolean wants(Sign... signs) {
+        return !isFocused || names(signs);
+    }
+
+    /// The same for signs that stay through their chapter.
+    public boolean chapterWants(Sign... signs) {
+        return !isFocused || chapterNames(signs);
+    }
+
+    private static boolean has(List<Reference> references, Sign... signs) {
+        for (Reference each : references) {
+            for (Sign sign : signs) {
+                if (each.sign() == sign) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    /// Whether a setting is shown: the step speaks of it, or the stage is not focused.
+    public boolean wantsSetting(String name) {
+        return !isFocused || (needs != null && needs.texts().contains(name));
+    }
+
+    /// Whether a term is explained by the end of the chapter.
+    public boolean willExplain(Term term) {
+        return options.explains(term) || (!options.showsAll() && outlook.terms().contains(term));
+    }
+
+    /// Whether records have the colours of their leader epochs.
+    public boolean coloursEpochs() {
+        return willColourEpochs() && options.explains(Term.LEADER_EPOCH);
+    }
+
+    /// The same by the end of the chapter. With all labels the colours would distract, unless the
+    /// chapter refers to them.
+    public boolean willColourEpochs() {
+        return options.isLesson()
+                && willExplain(Term.LEADER_EPOCH)
+                && (!options.showsAll() || chapterNames(Sign.EPOCH_RECORDS));
+    }
+
+    /// The note, with whether a text refers to it.
+    public Note marked(Note note) {
+        return note.named(options.refersTo(note.meaning()));
+    }
+
+    /// Whether changes wait, because too few controllers run.
+    public boolean lacksMajority() {
+        return options.explains(Term.QUORUM) && Majority.of(snapshot).isLost();
+    }
+
+    /// The only partition that is shown; null for all.
+    public @Nullable TopicPartition opened() {
+        return opened;
+    }
+
+    /// Whether the grid has only the leaders' logs, with room for the marks of their readers. The
+    /// followers give way where a chapter speaks of records or offsets, and never of a broker.
+    public boolean joinsBrokers() {
+        return joinsBrokers;
+    }
+
+    public boolean isGrid() {
+        return picture == Lesson.Picture.GRID;
+    }
+
+    public Lesson.Picture picture() {
+        return picture;
+    }
+
+    /// Whether requests have lanes between the clients and the brokers.
+    public boolean hasLanes() {
+        return picture == Lesson.Picture.CARDS && !isNarrow;
+    }
+
+    /// Whether producers are above the brokers, and consumers below.
+    public boolean isNarrow() {
+        return isNarrow;
+    }
+
+    /// Only for `StageLayout`, before it draws.
+    public void setNarrow(boolean isNarrow) {
+        this.isNarrow = isNarrow;
+    }
+
+    /// Only for `StageLayout`, before it draws.
+    public void arrangeAsTopics() {
+        picture = Lesson.Picture.TOPICS;
+    }
+
+    /// Only for the picture of a Kafka Streams program, before it draws.
+    ///
+    /// @param shown the topic that the program reads, and then its own ones
+    public void arrangeAsStreams(List<String> shown) {
+        TopicView read = snapshot.topic(shown.getFirst());
+        hues.arrangeInARow(shown, read == null ? 1 : read.partitions().size());
+    }
+
+    /// Only for `StageLayout`, before it draws. The producers get the order of their topics, so
+    /// that their wires do not cross.
+    ///
+    /// @param namesRecords whether a text of the chapter refers to records
+    public void arrangeAsGrid(boolean namesRecords) {
+        joinsBrokers =
+                outlook.picture() == Lesson.Picture.AUTO
+                        && !outlook.needsBrokers()
+                        && (namesRecords || chapterNames(Sign.LAG, Sign.COMMITTED, Sign.POSITION))
+                        && brokers.size() > 1
+                        && up.size() == brokers.size();
+        picture = Lesson.Picture.GRID;
+        hues.arrangeAsGrid(this);
+        implied = ImpliedSigns.of(options);
+        if (implies(Sign.ISOLATION)) {
+            readingGroups.compareGroups();
+        }
+        left.sort(
+                Comparator.comparingInt(client ->
+                        client.writes().stream()
+                                .flatMap(topic -> Stream.ofNullable(snapshot.topic(topic)))
+                                .mapToInt(TopicView::ordinal)
+                                .min()
+                                .orElse(Integer.MAX_VALUE)));
+    }
+
+    /// Whether a producer is on the stage, or will be in this chapter.
+    public boolean hasProducers() {
+        return !StageClient.left(this).isEmpty()
+                || starts(Action.StartProducer.class)
+                || outlook.producers().stream()
+                        .anyMatch(plan ->
+                                outlook.names(new Subject.OfClient(plan.name()))
+                                        || isShown(plan.topic()));
+    }
+
+    /// The same for a consumer.
+    public boolean hasConsumers() {
+        return !StageClient.right(this).isEmpty()
+                || starts(Action.StartConsumer.class)
+                || outlook.consumers().stream()
+                        .anyMatch(plan ->
+                                outlook.names(new Subject.OfClient(plan.name()))
+                                        || plan.topics().stream().anyMatch(this::isShown));
+    }
+
+    private boolean starts(Class<? extends Action> kind) {
+        return Stream.concat(options.actions().stream(), options.turn().stream())
+                .anyMatch(kind::isInstance);
+    }
+
+    public boolean isShown(String topic) {
+        return topics.stream().anyMatch(each -> each.name().equals(topic));
+    }
+
+    /// Whether a topic is shown, or has a place for when the chapter makes it.
+    public boolean willShow(String topic) {
+        return isShown(topic)
+                || (leftOut.keepsChapter() && outlook.logs().partitions().containsKey(topic));
+    }
+
+    public LeftOut leftOut() {
+        return leftOut;
+    }
+
+    /// Those that have not left the stage.
+    public List<ClientView> clients() {
+        return snapshot.clients().stream()
+                .filter(client -> !leftOut.clients().contains(client.name()))
+                .toList();
+    }
+
+    /// The first record that is on its way to a consumer; otherwise `next`.
+    public long firstOnTheWay(TopicPartition id, String consumer, long next) {
+        return ways.stream()
+                .filter(way -> isRead(way, id) && way.client().equals(consumer))
+                .mapToLong(Way::from)
+                .reduce(next, Math::min);
+    }
+
+    /// Whether records or an answer travel between a client and a broker.
+    public boolean isOnItsWay(String client) {
+        return ways.stream().anyMatch(way -> way.client().equals(client));
+    }
+
+    private static boolean isRead(Way way, TopicPartition id) {
+        return way.kind() == RecordFlow.Kind.READ && way.id().equals(id);
+    }
+
+    public ReadingGroups readingGroups() {
+        return readingGroups;
+    }
+
+    public ReaderRoom readerRoom() {
+        return readerRoom;
+    }
+
+    /// Only for `StageLayout`, before it draws.
+    public void setReaderRoom(ReaderRoom readerRoom) {
+        this.readerRoom = readerRoom;
+    }
+
+    /// Whether the picture must not depend on its time.
+    public boolean isStill() {
+        return isStill;
+    }
+
+    /// Only for `StageLayout`, before it draws.
+    public void setStill(boolean isStill) {
+        this.isStill = isStill;
+    }
+
+    /// When the controls of the student's turn stop pulsing, in the pulse's time.
+    public long pulsingEndMs() {
+        return pulsingEndMs;
+    }
+
+    /// Only for `StageLayout`, before it draws.
+    public void setPulsingEndMs(long frameMs) {
+        pulsingEndMs = frameMs;
+    }
+
+    /// Whether a user explores this stage in the window. A film and a lesson are not explored.
+    public boolean isExplored() {
+        return isExplored;
+    }
+
+    /// Only for `StageLayout`, before it draws.
+    public void setExplored(boolean isExplored) {
+        this.isExplored = isExplored;
+    }
+
+    /// Whether the signs of replication are drawn: in lessons, and otherwise where they have room.
+    public boolean showsSigns() {
+        return options.isLesson() || hasRoomForSigns;
+    }
+
+    /// Only for `StageLayout`, before it draws.
+    public void setRoomForSigns(boolean hasRoomForSigns) {
+        this.hasRoomForSigns = hasRoomForSigns;
+    }
+
+    public StageOptions options() {
+        return options;
+    }
+
+    public long nowMs() {
+        return nowMs;
+    }
+
+    public List<NodeView> brokers() {
+        return brokers;
+    }
+
+    /// Those that are on the stage, and are no brokers.
+    public List<NodeView> controllers() {
+        return controllers;
+    }
+
+    /// The brokers, and then the controllers.
+    public List<NodeView> nodes() {
+        return Stream.concat(brokers.stream(), controllers.stream()).toList();
+    }
+
+    /// All partitions that have rows.
+    public List<PartitionView> partitions() {
+        return topics.stream().flatMap(topic -> topic.partitions().stream()).toList();
+    }
+
+    /// Whether no row above it has records. What is true of all rows is said there.
+    public boolean isFirstWithRecords(TopicPartition id) {
+        return partitions().stream()
+                .filter(each -> each.logEnd() > 0)
+                .limit(1)
+                .anyMatch(each -> each.id().equals(id));
+    }
+
+    /// The number of partitions, with those that the chapter will add.
+    public int rowsOfChapter() {
+        return partitions().size() + rowsAhead();
+    }
+
+    /// How many rows stay free below the others, for partitions that the chapter will add.
+    public int rowsAhead() {
+        return outlook.rowsAhead(snapshot, this::willShow);
+    }
+
+    /// Whether the headers of the cards have the role of the only partition. In lessons only.
+    public boolean isNamedInHeader() {
+        return options.isLesson() && brokers.size() > 1 && rowsOfChapter() == 1;
+    }
+
+    /// The partitions on a broker in the order of its rows.
+    public List<PartitionView> rowsOn(int node) {
+        return rows.getOrDefault(node, List.of());
+    }
+
+    public List<PartitionView> internalOn(int node) {
+        return internal.getOrDefault(node, List.of());
+    }
+
+    public boolean hasInternal() {
+        return internal.values().stream().anyMatch(here -> !here.isEmpty());
+    }
+
+    /// Producers, admin clients and clients that have sent no such request yet.
+    public List<ClientView> left() {
+        return left;
+    }
+
+    public List<Pipeline> pipelines() {
+        return pipelines;
+    }
+
+    public List<GroupView> groups() {
+        return snapshot.groups();
+    }
+
+    /// Consumers without a group.
+    public List<ClientView> right() {
+        return right;
+    }
+
+    public int hue(TopicPartition id) {
+        return hues.of(id);
+    }
+
+    public List<TopicView> topics() {
+        return topics;
+    }
+
+    public boolean isUp(int node) {
+        return up.contains(node);
+    }
+
+    /// Whether a running, unfenced node has a replica that is out of sync.
+    public boolean isLagging(NodeView node) {
+        return lagging.contains(node.id());
+    }
+
+    private void findLagging() {
+        for (NodeView node : brokers) {
+            boolean takesPart = node.state() == NodeState.RUNNING && !node.fenced();
+            boolean lags =
+                    takesPart
+                            && (isBehind(node.id(), rowsOn(node.id()))
+                                    || isBehind(node.id(), internalOn(node.id())));
+            if (lags) {
+                lagging.add(node.id());
+            }
+        }
+    }
+
+    private boolean isBehind(int node, List<PartitionView> partitions) {
+        return partitions.stream()
+                .anyMatch(each ->
+                        isUp(each.leader())
+                                && each.replicas().contains(node)
+                                && !each.isr().contains(node));
+    }
+
+    /// What the stage calls a client or a group.
+    public String nameOf(String id) {
+        return options.nameOf(id);
+    }
+}

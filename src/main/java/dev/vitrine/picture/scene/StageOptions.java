@@ -1,0 +1,146 @@
+package dev.vitrine.picture.scene;
+
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.Action;
+import dev.vitrine.lesson.Reference;
+import dev.vitrine.lesson.ShownNames;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.projection.snapshot.Snapshot.Range;
+import dev.vitrine.projection.snapshot.Subject;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+
+/// What the stage shows besides the cluster.
+///
+/// @param isLesson whether it shows a lesson: in plain words, with few controls, and what the
+///   lesson does not point at is dimmed
+/// @param terms the terms that are explained; labels of others are left out
+/// @param turn the actions of the student's turn that are still to be done; their controls pulse
+/// @param actions all those of the step; a client that they start has an outline until then
+/// @param references what the texts of the step refer to. With references nothing is dimmed
+/// @param lit the reference that the mouse is on; null for none
+/// @param answers the places that answer the question of the step
+/// @param names what a translated lesson calls its clients and groups
+public record StageOptions(
+        boolean isLesson,
+        Set<Term> terms,
+        List<Action> turn,
+        List<Action> actions,
+        List<Reference> references,
+        @Nullable Reference lit,
+        StageAnswers answers,
+        ShownNames names) {
+    /// For exploring freely: all labels.
+    public static final StageOptions EXPLORE =
+            new StageOptions(false, EnumSet.allOf(Term.class), List.of());
+
+    /// Lessons that show all labels say nothing about these.
+    private static final Set<Term> BESIDE_LESSONS = EnumSet.of(Term.PORT, Term.INTERNAL_TOPIC);
+
+    public StageOptions {
+        EnumSet<Term> inOrder = EnumSet.noneOf(Term.class);
+        inOrder.addAll(terms);
+        terms = Collections.unmodifiableSet(inOrder);
+        turn = List.copyOf(turn);
+        references = references.stream().filter(each -> !answers.isGivenAwayBy(each)).toList();
+    }
+
+    /// Without a question.
+    public StageOptions(
+            boolean isLesson,
+            Set<Term> terms,
+            List<Action> turn,
+            List<Action> actions,
+            List<Reference> references,
+            @Nullable Reference lit) {
+        this(isLesson, terms, turn, actions, references, lit, StageAnswers.NONE);
+    }
+
+    /// Without the actions of a step.
+    public StageOptions(
+            boolean isLesson,
+            Set<Term> terms,
+            List<Action> turn,
+            List<Reference> references,
+            @Nullable Reference lit) {
+        this(isLesson, terms, turn, List.of(), references, lit);
+    }
+
+    /// Without references.
+    public StageOptions(boolean isLesson, Set<Term> terms, List<Action> turn) {
+        this(isLesson, terms, turn, List.of(), null);
+    }
+
+    /// With the ids of clients and groups as their names.
+    public StageOptions(
+            boolean isLesson,
+            Set<Term> terms,
+            List<Action> turn,
+            List<Action> actions,
+            List<Reference> references,
+            @Nullable Reference lit,
+            StageAnswers answers) {
+        this(isLesson, terms, turn, actions, references, lit, answers, ShownNames.NONE);
+    }
+
+    /// What the stage calls a client or a group.
+    public String nameOf(String id) {
+        return names.of(id);
+    }
+
+    /// Whether no label is left out.
+    public boolean showsAll() {
+        return terms.size() == Term.values().length;
+    }
+
+    /// Whether every term is explained, also those that lessons leave out. Then clients show what
+    /// no term stands for: their settings and requests, their protocol, and outdated metadata.
+    public boolean showsInternals() {
+        return showsAll() && explains(Term.INTERNAL_TOPIC);
+    }
+
+    /// Whether a text of the step refers to this sign of a thing, or to each sign of this kind.
+    public boolean refersTo(Sign sign, Subject thing) {
+        return references.stream()
+                .filter(each -> each.sign() == sign)
+                .anyMatch(each -> each.things().isEmpty() || each.subjects().contains(thing));
+    }
+
+    /// Whether a text of the step refers to a sign with this meaning.
+    public boolean refersTo(SignMeaning meaning) {
+        return references.stream()
+                .filter(each -> each.sign() == meaning.sign())
+                .filter(each -> each.subjects().stream().allMatch(meaning::isAbout))
+                .anyMatch(each ->
+                        each.offsets() == null
+                                || meaning.offsets() == null
+                                || each.offsets().overlaps(meaning.offsets()));
+    }
+
+    /// Whether a text of the step refers to this sign at an offset of a partition.
+    public boolean refersTo(Sign sign, TopicPartition id, long offset) {
+        Subject own = new Subject.OfPartition(id.topic(), id.partition());
+        for (Reference each : references) {
+            Range offsets = each.offsets();
+            if (each.sign() == sign
+                    && (offsets == null
+                            || (each.subjects().contains(own)
+                                    && offsets.from() <= offset
+                                    && offset < offsets.to()))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    public boolean explains(Term term) {
+        return terms.contains(term) && !(isLesson && showsAll() && BESIDE_LESSONS.contains(term));
+    }
+}

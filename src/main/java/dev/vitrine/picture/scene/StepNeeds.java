@@ -1,0 +1,252 @@
+package dev.vitrine.picture.scene;
+
+import dev.vitrine.event.AclRule;
+import dev.vitrine.fault.Fault;
+import dev.vitrine.fault.Route;
+import dev.vitrine.lesson.Action;
+import dev.vitrine.lesson.ChangeableSetting;
+import dev.vitrine.lesson.Control;
+import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.Lesson.Step;
+import dev.vitrine.lesson.Question;
+import dev.vitrine.lesson.Reference;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Spot;
+import dev.vitrine.lesson.Trial;
+import dev.vitrine.lesson.ViewDirective.Target;
+import dev.vitrine.projection.snapshot.RequestApi;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.workload.Administrator.Owner;
+
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// What a step needs on the stage: the things that it names or acts on. It comes from the lesson
+/// file and not from the cluster, so it stays the same during the step. [LeftOut] finds the rest.
+///
+/// @param earlier the things of each earlier step of its chapter
+/// @param later those of all later steps of its chapter
+/// @param showsClosed whether it refers to a sign that any closed client may have
+/// @param hasLanes whether its chapter shows answers or stopped requests between the producers and
+///   the brokers
+/// @param texts all that the student reads in the step
+public record StepNeeds(
+        List<Set<Subject>> earlier,
+        Set<Subject> now,
+        Set<Subject> later,
+        boolean showsClosed,
+        boolean hasLanes,
+        String texts,
+        Outlook outlook) {
+    /// The signs that are on the card of a client, or on its line.
+    private static final Set<Sign> OF_CLIENTS =
+            EnumSet.of(Sign.STATE, Sign.NOTE, Sign.NAME_TAG, Sign.ORDER, Sign.FAILURE);
+
+    /// @param chapter from 0, like `index` of the step in it
+    public static StepNeeds of(Lesson lesson, int chapter, int index) {
+        List<Step> steps = lesson.chapters().get(chapter).steps();
+        Step step = steps.get(index);
+        Outlook outlook = Outlook.of(lesson, chapter);
+        // A chapter without references keeps all topics and clients.
+        boolean keepsAll = outlook.references().isEmpty();
+        List<Set<Subject>> things =
+                steps.stream().map(each -> keepsAll ? Set.<Subject>of() : things(each)).toList();
+        return new StepNeeds(
+                things.subList(0, index),
+                things.get(index),
+                things.stream().skip(index + 1L).flatMap(Set::stream).collect(Collectors.toSet()),
+                keepsAll
+                        || step.guidance().references().stream().anyMatch(StepNeeds::isOfAnyClient),
+                steps.stream().anyMatch(StepNeeds::hasLanes),
+                String.join(
+                        " ",
+                        step.narration(),
+                        step.question() == null ? "" : step.question().text(),
+                        step.explanation()),
+                outlook);
+    }
+
+    /// A challenge keeps all topics and clients, because each of them may explain its result.
+    public static StepNeeds ofChallenge(Lesson lesson) {
+        boolean hasLanes =
+                lesson.chapters().getFirst().steps().stream().anyMatch(StepNeeds::hasLanes)
+                        || lesson.referencesOfResults().stream()
+                                .anyMatch(each -> each.sign() == Sign.ANSWER);
+        String settings =
+                Stream.ofNullable(lesson.challenge())
+                        .flatMap(it -> it.mayChange().stream())
+                        .map(ChangeableSetting::setting)
+                        .collect(Collectors.joining(" "));
+        return new StepNeeds(
+                List.of(), Set.of(), Set.of(), true, hasLanes, settings, Outlook.of(lesson, 0));
+    }
+
+    /// The needs of the last step, with those of what the student tries after it.
+    public static StepNeeds ofTrial(Lesson lesson) {
+        StepNeeds last =
+                of(
+                        lesson,
+                        lesson.chapters().size() - 1,
+                        lesson.chapters().getLast().steps().size() - 1);
+        Trial trial = lesson.trial();
+        Set<Subject> more = new HashSet<>(last.now);
+        trial.references().forEach(each -> more.addAll(each.subjects()));
+        trial.controls().stream()
+                .flatMap(control -> control.actions().stream())
+                .forEach(action -> more.addAll(things(action)));
+        return new StepNeeds(
+                last.earlier,
+                more,
+                last.later,
+                last.showsClosed,
+                last.hasLanes,
+                last.texts
+                        + " "
+                        + trial.controls().stream()
+                                .map(Control::button)
+                                .collect(Collectors.joining(" ")),
+                last.outlook);
+    }
+
+    /// These needs, with what some more references name.
+    public StepNeeds with(List<Reference> references) {
+        Set<Subject> more = new HashSet<>(now);
+        references.forEach(each -> more.addAll(each.subjects()));
+        return new StepNeeds(earlier, more, later, showsClosed, hasLanes, texts, outlook);
+    }
+
+    /// The things of all steps of its chapter.
+    public Set<Subject> ofChapter() {
+        return Stream.concat(earlier.stream(), Stream.of(now, later))
+                .flatMap(Set::stream)
+                .collect(Collectors.toSet());
+    }
+
+    private static boolean isOfAnyClient(Reference reference) {
+        boolean isNarrow =
+                reference.sign() != null
+                        && !reference.things().isEmpty()
+                        && reference.subjects().stream()
+                                .noneMatch(Subject.OfGroup.class::isInstance);
+        return OF_CLIENTS.contains(reference.sign()) && !isNarrow;
+    }
+
+    private static Set<Subject> things(Step step) {
+        Set<Subject> things = new HashSet<>();
+        step.guidance().references().forEach(each -> things.addAll(each.subjects()));
+        Stream.concat(
+                        Stream.ofNullable(step.directive().selected()),
+                        step.directive().highlighted().stream())
+                .forEach(target -> {
+                    if (target instanceof Target.OfThing(Subject thing)) {
+                        things.add(thing);
+                    }
+                });
+        spots(step).forEach(spot -> things.add(spot.thing()));
+        // A step may stop clients and delete topics only to make room. Otherwise it names them.
+        step.actions().stream()
+                .filter(each ->
+                        !(each instanceof Action.StopClient || each instanceof Action.DeleteTopic))
+                .forEach(action -> things.addAll(things(action)));
+        return things;
+    }
+
+    /// The clients, groups and topics that an action works on.
+    static List<Subject> things(Action action) {
+        return switch (action) {
+            case Action.Unawaited unawaited -> things(unawaited.request());
+            case Action.CreateTopic create -> topic(create.topic().name());
+            case Action.CreatePartitions create -> topic(create.topic());
+            case Action.DeleteTopic delete -> topic(delete.topic());
+            case Action.Reassign move -> topic(move.partition().topic());
+            case Action.SendRecord(var record) -> topic(record.topic());
+            case Action.Elect elect -> topic(elect.partition().topic());
+            case Action.Configure set when set.owner() instanceof Owner.Topic(String name) ->
+                    topic(name);
+            case Action.Configure set when set.owner() instanceof Owner.Producer(String name) ->
+                    client(name);
+            case Action.SetOffsets(var offsets) ->
+                    List.of(
+                            new Subject.OfGroup(offsets.group()),
+                            new Subject.OfTopic(offsets.topic()));
+            case Action.StartProducer(var plan) -> client(plan.name(), Stream.of(plan.topic()));
+            case Action.StartConsumer(var plan) ->
+                    client(
+                            plan.name(),
+                            Stream.concat(
+                                    plan.topics().stream(),
+                                    Stream.of(
+                                            plan.output().topic(),
+                                            plan.failures().deadLetterTopic())));
+            case Action.StopClient stop -> client(stop.client());
+            case Action.CrashClient crash -> client(crash.client());
+            case Action.PauseClient pause -> client(pause.client());
+            case Action.ResumeClient resume -> client(resume.client());
+            case Action.Send send -> client(send.producer());
+            case Action.CreateTable(var table) -> client(table.client());
+            case Action.DeleteKey delete -> client(delete.producer());
+            case Action.Acknowledge done -> client(done.consumer());
+            case Action.SetAcl(var acl, var _) when acl.resourceType().equals(AclRule.TOPIC) ->
+                    topic(acl.resourceName());
+            case Action.Transact call -> client(call.producer());
+            case Action.Break(var template) ->
+                    template.clients().stream().<Subject>map(Subject.OfClient::new).toList();
+            default -> List.of();
+        };
+    }
+
+    private static List<Subject> topic(String name) {
+        return List.of(new Subject.OfTopic(name));
+    }
+
+    private static List<Subject> client(String name) {
+        return List.of(new Subject.OfClient(name));
+    }
+
+    private static List<Subject> client(String name, Stream<String> topics) {
+        return Stream.concat(client(name).stream(), topics.map(Subject.OfTopic::new)).toList();
+    }
+
+    /// The places that answer the question of a step.
+    static Stream<Spot> spots(Step step) {
+        return switch (step.question()) {
+            case Question.OfNumber question -> question.offsets().stream();
+            case Question.OfChoice question ->
+                    question.choices().stream()
+                            .flatMap(choice -> Stream.ofNullable(choice.place()))
+                            .flatMap(place -> Stream.ofNullable(place.spot()));
+            case null, default -> Stream.empty();
+        };
+    }
+
+    private static boolean hasLanes(Step step) {
+        return step.guidance().references().stream()
+                        .anyMatch(
+                                each -> each.sign() == Sign.ANSWER || each.sign() == Sign.THROTTLED)
+                || step.actions().stream()
+                        .anyMatch(action ->
+                                action instanceof Action.Break(var template)
+                                        && stopsProducer(template.sample()));
+    }
+
+    private static boolean stopsProducer(Fault fault) {
+        return switch (fault) {
+            case Fault.Hold hold -> isOfProducer(hold.route());
+            case Fault.Drop drop -> isOfProducer(drop.route());
+            case Fault.Fail fail -> isOfProducer(fail.route());
+            case Fault.Swallow swallow -> isOfProducer(swallow.route());
+            case Fault.Cut cut -> cut.from().isClient() || cut.to().isClient();
+            default -> false;
+        };
+    }
+
+    private static boolean isOfProducer(Route route) {
+        return route.api().isEmpty()
+                ? route.from().isClient() || route.to().isClient()
+                : RequestApi.of(route.api()) == RequestApi.PRODUCE;
+    }
+}

@@ -1,0 +1,166 @@
+package dev.vitrine.picture.scene;
+
+import static dev.vitrine.text.Texts.english;
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.fault.Fault;
+import dev.vitrine.fault.FaultSyntaxException;
+import dev.vitrine.lesson.Action;
+import dev.vitrine.lesson.ShownNames;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawingAction;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.NumberFormats;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.workload.TransactionCall;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// A control of the student's turn that belongs to a client.
+///
+/// @param index of its action in the turn
+/// @param client the client's name; it has a card if it runs or ran
+/// @param produces whether the client belongs at the left
+/// @param words the text on it: `Close`
+public record TurnControl(
+        int index, String client, boolean produces, String words, Pulsing.Effect effect) {
+    /// The controls for the actions on clients. Those on brokers are on the brokers' cards.
+    public static List<TurnControl> of(StageOptions options, Snapshot snapshot) {
+        List<TurnControl> controls = new ArrayList<>();
+        for (int i = 0; i < options.turn().size(); i++) {
+            TurnControl control = of(i, options.turn().get(i), snapshot, options.names());
+            if (control != null) {
+                controls.add(control);
+            }
+        }
+        return controls;
+    }
+
+    private static @Nullable TurnControl of(
+            int index, Action action, Snapshot snapshot, ShownNames names) {
+        return switch (action) {
+            case Action.StartProducer(var plan) -> start(index, plan.name(), true, snapshot, names);
+            case Action.StartConsumer(var plan) ->
+                    start(index, plan.name(), false, snapshot, names);
+            case Action.StopClient(String client) ->
+                    stop(index, client, english("Close"), snapshot);
+            case Action.CrashClient(String client) ->
+                    stop(index, client, english("Pull the plug"), snapshot);
+            case Action.PauseClient(String client) ->
+                    stop(index, client, english("Pause"), snapshot);
+            case Action.ResumeClient(String client) -> on(index, client, say("Continue"), snapshot);
+            case Action.Send send -> on(index, send.producer(), words(send, snapshot), snapshot);
+            case Action.DeleteKey(String producer, String key) ->
+                    on(index, producer, say("Delete %s", key), snapshot);
+            case Action.Acknowledge(String consumer, var type) ->
+                    on(
+                            index,
+                            consumer,
+                            switch (type) {
+                                case ACCEPT -> say("Accept");
+                                case RELEASE -> say("Release the record");
+                                case REJECT -> say("Reject");
+                            },
+                            snapshot);
+            case Action.Transact(String producer, TransactionCall call) ->
+                    on(
+                            index,
+                            producer,
+                            say(
+                                    switch (call) {
+                                        case BEGIN -> "Begin a transaction";
+                                        case COMMIT -> "Commit";
+                                        case ABORT -> "Abort";
+                                    }),
+                            snapshot);
+            case Action.Administrative _,
+                    Action.Unawaited _,
+                    Action.AddBroker _,
+                    Action.OfProgram _,
+                    Action.OfTable _,
+                    Action.Command _,
+                    Action.Break _,
+                    Action.Time _ ->
+                    null;
+        };
+    }
+
+    private static @Nullable TurnControl start(
+            int index, String client, boolean produces, Snapshot snapshot, ShownNames names) {
+        ClientView known = snapshot.client(client);
+        if (known != null && known.isHere()) {
+            return null;
+        }
+        String words = known == null ? "+ " + say("Start %s", names.of(client)) : say("Open again");
+        return new TurnControl(index, client, produces, words, Pulsing.Effect.STARTS);
+    }
+
+    private static TurnControl stop(int index, String client, String words, Snapshot snapshot) {
+        return new TurnControl(
+                index, client, produces(client, snapshot), say(words), Pulsing.Effect.STOPS);
+    }
+
+    private static TurnControl on(int index, String client, String words, Snapshot snapshot) {
+        return new TurnControl(
+                index, client, produces(client, snapshot), words, Pulsing.Effect.STARTS);
+    }
+
+    private static boolean produces(String client, Snapshot snapshot) {
+        ClientView known = snapshot.client(client);
+        return known != null && known.produces();
+    }
+
+    private static String words(Action.Send send, Snapshot snapshot) {
+        if (!send.key().isEmpty()) {
+            return say("Send for %s", send.key());
+        }
+        ClientView producer = snapshot.client(send.producer());
+        String topic = producer == null ? "" : producer.topic();
+        return say(
+                "Send %s %s",
+                NumberFormats.grouped(send.records()), RecordNoun.of(topic, send.records()));
+    }
+
+    /// Adds the element that makes a place a button.
+    public void place(DrawingBuilder drawing, Box box) {
+        DrawingAction action = new DrawingAction(DrawingAction.Verb.TURN, index);
+        drawing.add(
+                new DrawnElement(
+                        action.id(),
+                        DrawnElement.Role.BUTTON,
+                        words,
+                        effect.name(),
+                        say("Your turn: %s", words + " (" + client + ")"),
+                        box,
+                        null,
+                        action,
+                        effect));
+    }
+
+    /// The button on a broker's card that does an action; null if it has none for it.
+    public static DrawingAction.@Nullable Verb verb(Action action, int node) {
+        return switch (fault(action)) {
+            case Fault.Kill(int killed, boolean powerLoss) when killed == node && !powerLoss ->
+                    DrawingAction.Verb.KILL;
+            case Fault.Restart(int started) when started == node -> DrawingAction.Verb.RESTART;
+            case null, default -> null;
+        };
+    }
+
+    public static @Nullable Fault fault(Action action) {
+        if (action instanceof Action.Break(var template)) {
+            try {
+                return template.fault();
+            } catch (FaultSyntaxException e) {
+                // Its brokers are not known yet.
+                return null;
+            }
+        }
+        return null;
+    }
+}

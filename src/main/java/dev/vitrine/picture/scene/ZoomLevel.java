@@ -1,0 +1,47 @@
+package dev.vitrine.picture.scene;
+
+import static dev.vitrine.text.Texts.english;
+import static dev.vitrine.text.Texts.say;
+
+import java.util.Locale;
+
+/// The detail of the stage, least detailed first.
+public enum ZoomLevel {
+    /// A dot for each replica.
+    MATRIX(english("Matrix"), english("one symbol per replica")),
+    /// The end of each log.
+    ROWS(english("Rows"), english("the end of each log")),
+    /// A cell for each record.
+    LANES(english("Logs"), english("one cell per record")),
+    /// A wide cell for each record, with its key or its first word, and its offset.
+    RECORDS(english("Records"), english("one wide cell per record, with its key"));
+
+    private final String word;
+    private final String purpose;
+
+    ZoomLevel(String word, String purpose) {
+        this.word = word;
+        this.purpose = purpose;
+    }
+
+    /// As the window names it.
+    public String word() {
+        return say(word);
+    }
+
+    /// As lessons name it.
+    public String id() {
+        return word.toLowerCase(Locale.ROOT);
+    }
+
+    /// What it shows, in words.
+    public String purpose() {
+        return say(purpose);
+    }
+
+    /// The next level, more detailed for a positive step; at the ends this one.
+    @SuppressWarnings("EnumOrdinal") // The levels are in the order of their detail.
+    public ZoomLevel next(int step) {
+        return values()[Math.clamp(ordinal() + step, 0, values().length - 1)];
+    }
+}

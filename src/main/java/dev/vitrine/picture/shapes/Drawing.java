@@ -1,0 +1,42 @@
+package dev.vitrine.picture.shapes;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+
+/// A picture of one moment.
+///
+/// @param width in pixels at 100 %
+/// @param shapes to paint, in order
+/// @param elements what the shapes show; where two overlap, the later one is on top
+public record Drawing(
+        double width, double height, List<Shape> shapes, List<DrawnElement> elements) {
+    public static final Drawing EMPTY = new Drawing(0, 0, List.of(), List.of());
+
+    /// The topmost element at a point.
+    public @Nullable DrawnElement at(double x, double y) {
+        for (int i = elements.size() - 1; i >= 0; i--) {
+            DrawnElement element = elements.get(i);
+            if (element.role() != DrawnElement.Role.SIGN && element.bounds().contains(x, y)) {
+                return element;
+            }
+        }
+        return null;
+    }
+
+    public @Nullable DrawnElement element(String id) {
+        for (DrawnElement element : elements) {
+            if (element.id().equals(id)) {
+                return element;
+            }
+        }
+        return null;
+    }
+
+    public List<Shape.Label> labels() {
+        return shapes.stream()
+                .filter(Shape.Label.class::isInstance)
+                .map(Shape.Label.class::cast)
+                .toList();
+    }
+}

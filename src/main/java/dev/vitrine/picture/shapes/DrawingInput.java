@@ -1,0 +1,76 @@
+package dev.vitrine.picture.shapes;
+
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.projection.snapshot.Subject;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+
+/// Everything that a drawing depends on, so that any moment can be drawn again and compared.
+///
+/// @param nowMs the engine's time to show, not before the snapshot's
+/// @param width in pixels at 100 %
+/// @param travelMs how long, of the engine's time, a request is on its way in the picture; zero or
+///   less shows none on their way
+/// @param highlight records that the user asked to see
+/// @param pointedOut what a lesson points at
+/// @param palette knows which text colour is readable on a hue, and how pale a follower is
+/// @param frameMs the pulse's time, for what moves on the screen and not in the engine, such as
+///   from one zoom level to another; only differences mean something. [#NO_PULSE] for a single
+///   picture
+public record DrawingInput(
+        Snapshot snapshot,
+        long nowMs,
+        double width,
+        double height,
+        double travelMs,
+        @Nullable Subject selection,
+        RecordHighlight highlight,
+        List<Subject> pointedOut,
+        Palette palette,
+        long frameMs) {
+    public static final long NO_PULSE = -1;
+
+    /// A single picture.
+    public DrawingInput(
+            Snapshot snapshot,
+            long nowMs,
+            double width,
+            double height,
+            double travelMs,
+            @Nullable Subject selection,
+            Palette palette) {
+        this(
+                snapshot,
+                nowMs,
+                width,
+                height,
+                travelMs,
+                selection,
+                RecordHighlight.NONE,
+                List.of(),
+                palette,
+                NO_PULSE);
+    }
+
+    /// The same with another snapshot.
+    public DrawingInput with(Snapshot other) {
+        return new DrawingInput(
+                other,
+                nowMs,
+                width,
+                height,
+                travelMs,
+                selection,
+                highlight,
+                pointedOut,
+                palette,
+                frameMs);
+    }
+
+    /// Whether nothing is animated: for a single picture, or with reduced motion.
+    public boolean isStill() {
+        return frameMs == NO_PULSE || travelMs <= 0;
+    }
+}

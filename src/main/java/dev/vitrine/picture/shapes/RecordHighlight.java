@@ -1,0 +1,25 @@
+package dev.vitrine.picture.shapes;
+
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.projection.snapshot.Snapshot.Range;
+
+import java.util.List;
+import java.util.Map;
+
+/// Records that the user asked to see. Every view highlights them.
+///
+/// @param what in words: `5 acknowledged, lost`; empty for none
+/// @param lost whether the lost records at these offsets are meant, not the current ones
+/// @param ranges by partition, in order, at most [#RANGES_MAX] in all
+public record RecordHighlight(String what, boolean lost, Map<TopicPartition, List<Range>> ranges) {
+    public static final RecordHighlight NONE = new RecordHighlight("", false, Map.of());
+    public static final int RANGES_MAX = 1_000;
+
+    public List<Range> of(TopicPartition id) {
+        return ranges.getOrDefault(id, List.of());
+    }
+
+    public boolean isEmpty() {
+        return ranges.isEmpty();
+    }
+}

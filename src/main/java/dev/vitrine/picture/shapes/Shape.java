@@ -1,0 +1,354 @@
+package dev.vitrine.picture.shapes;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+/// A shape to paint. A drawing is a list of shapes; later ones cover earlier ones.
+public sealed interface Shape {
+    /// Letters and signs may reach out of their boxes by this much.
+    double LABEL_AIR = 4;
+
+    double ICON_AIR = 3;
+
+    /// A box around all pixels that the shape touches.
+    Box bounds();
+
+    /// Smaller boxes that together cover all pixels, for shapes that touch few pixels of their
+    /// bounds.
+    default List<Box> areas() {
+        return List.of(bounds());
+    }
+
+    /// Whether it may touch an area.
+    default boolean reaches(Box area) {
+        return bounds().overlaps(area);
+    }
+
+    enum Dash {
+        SOLID,
+        DASHED,
+        DOTTED
+    }
+
+    /// A rounded rectangle.
+    record Plate(
+            Box box,
+            double radius,
+            @Nullable Tint fill,
+            @Nullable Tint edge,
+            double edgeWidth,
+            Dash dash)
+            implements Shape {
+        @Override
+        public Box bounds() {
+            return box.inset(-edgeWidth - 1);
+        }
+    }
+
+    /// A line of text. The box surrounds its letters.
+    ///
+    /// @param on what it stands on, for its contrast
+    record Label(Box box, String text, TextStyle style, Tint tint, Tint on) implements Shape {
+        /// The same line somewhere else. Its box keeps the size of its letters.
+        public Label at(Box other) {
+            double top = other.y() + (other.height() - box.height()) / 2;
+            return new Label(
+                    new Box(other.x(), top, box.width(), box.height()), text, style, tint, on);
+        }
+
+        @Override
+        public Box bounds() {
+            return box.inset(-LABEL_AIR);
+        }
+    }
+
+    /// Neighbouring cells that look the same.
+    ///
+    /// @param first the first cell's box
+    /// @param pitch from one cell's left edge to the next one's
+    record Cells(Box first, double pitch, int count, Look look, Tint tint, Tint on)
+            implements Shape {
+        /// The first cells.
+        public Cells of(int fewer) {
+            return new Cells(first, pitch, fewer, look, tint, on);
+        }
+
+        /// The cells from the n-th on.
+        public Cells from(int n) {
+            return new Cells(box(n), pitch, count - n, look, tint, on);
+        }
+
+        /// The box of the n-th.
+        public Box box(int n) {
+            return new Box(first.x() + n * pitch, first.y(), first.width(), first.height());
+        }
+
+        @Override
+        public Box bounds() {
+            return new Box(
+                    first.x() - 1,
+                    first.y() - 1,
+                    (count - 1) * pitch + first.width() + 2,
+                    first.height() + 2);
+        }
+    }
+
+    enum Look {
+        /// Committed, on a leader or an in-sync follower.
+        SOLID,
+        /// On a follower that is out of sync, or on a stopped node.
+        HATCHED,
+        /// Above the high watermark.
+        OPEN,
+        /// Owned, but reading is paused.
+        BARRED,
+        /// Cut off.
+        GHOST,
+        /// Truncated, and now in no log.
+        CUT,
+        /// Acknowledged and gone.
+        LOST
+    }
+
+    record Line(double x1, double y1, double x2, double y2, double width, Tint tint)
+            implements Shape {
+        @Override
+        public Box bounds() {
+            return Box.around(x1, y1, x2, y2, width + 1);
+        }
+    }
+
+    /// Straight lines from point to point.
+    ///
+    /// @param xs as many as `ys`
+    record Path(List<Double> xs, List<Double> ys, double width, Tint tint, Dash dash)
+            implements Shape {
+        @Override
+        public Box bounds() {
+            if (xs.isEmpty()) {
+                return new Box(0, 0, 0, 0);
+            }
+            double left = Collections.min(xs);
+            double right = Collections.max(xs);
+            double top = Collections.min(ys);
+            double bottom = Collections.max(ys);
+            return Box.around(left, top, right, bottom, width + 1);
+        }
+    }
+
+    /// A curve from left to right with horizontal ends.
+    ///
+    /// @param horizontal where it passes horizontally between two rows of cards; null for a direct
+    ///   curve
+    record Wire(
+            double x1,
+            double y1,
+            double x2,
+            double y2,
+            double width,
+            Tint tint,
+            Dash dash,
+            @Nullable HorizontalRun horizontal)
+            implements Shape {
+        /// A horizontal part of the curve.
+        public record HorizontalRun(double fromX, double toX, double y) {}
+
+        public Wire(
+                double x1, double y1, double x2, double y2, double width, Tint tint, Dash dash) {
+            this(x1, y1, x2, y2, width, tint, dash, null);
+        }
+
+        /// The same curve in another colour and width.
+        public Wire in(Tint other, double wide) {
+            return new Wire(x1, y1, x2, y2, wide, other, dash, horizontal);
+        }
+
+        /// From and to the same points, but with a horizontal part.
+        public Wire through(HorizontalRun between) {
+            return new Wire(x1, y1, x2, y2, width, tint, dash, between);
+        }
+
+        /// The parts of the curve, each starting where the one before ends.
+        public List<Curve> curves() {
+            return horizontal == null
+                    ? List.of(new Curve(x1, y1, x2, y2))
+                    : List.of(
+                            new Curve(x1, y1, horizontal.fromX, horizontal.y),
+                            new Curve(horizontal.fromX, horizontal.y, horizontal.toX, horizontal.y),
+                            new Curve(horizontal.toX, horizontal.y, x2, y2));
+        }
+
+        @Override
+        public Box bounds() {
+            return horizontal == null
+                    ? Box.around(x1, y1, x2, y2, width + 1)
+                    : Box.around(
+                            x1,
+                            Math.min(horizontal.y, Math.min(y1, y2)),
+                            x2,
+                            Math.max(horizontal.y, Math.max(y1, y2)),
+                            width + 1);
+        }
+
+        @Override
+        public List<Box> areas() {
+            return curves().stream().flatMap(curve -> curve.areas(width + 1).stream()).toList();
+        }
+
+        @Override
+        public boolean reaches(Box area) {
+            return bounds().overlaps(area) && areas().stream().anyMatch(area::overlaps);
+        }
+
+        /// The point at a share of the way, 0 to 1.
+        public double xAt(double t) {
+            Place place = place(t);
+            return place.curve.xAt(place.t);
+        }
+
+        public double yAt(double t) {
+            Place place = place(t);
+            return place.curve.yAt(place.t);
+        }
+
+        private record Place(Curve curve, double t) {}
+
+        private Place place(double t) {
+            if (horizontal == null) {
+                return new Place(new Curve(x1, y1, x2, y2), t);
+            }
+            List<Curve> curves = curves();
+            double left = t * curves.stream().mapToDouble(Curve::reach).sum();
+            for (Curve curve : curves) {
+                if (left < curve.reach()) {
+                    return new Place(curve, left / curve.reach());
+                }
+                left -= curve.reach();
+            }
+            return new Place(curves.getLast(), 1);
+        }
+    }
+
+    /// A cubic Bézier curve with horizontal ends that never turns back.
+    record Curve(double x1, double y1, double x2, double y2) {
+        private static final double BEND = 0.55;
+        private static final int PIECES = 12;
+
+        public double controlX1() {
+            return x1 + (x2 - x1) * BEND;
+        }
+
+        public double controlX2() {
+            return x2 - (x2 - x1) * BEND;
+        }
+
+        private double reach() {
+            return Math.hypot(x2 - x1, y2 - y1);
+        }
+
+        private double xAt(double t) {
+            return cubic(x1, controlX1(), controlX2(), x2, t);
+        }
+
+        private double yAt(double t) {
+            return cubic(y1, y1, y2, y2, t);
+        }
+
+        /// Between two of its points the curve stays in the box of these points.
+        private List<Box> areas(double air) {
+            List<Box> areas = new ArrayList<>(PIECES);
+            for (int i = 0; i < PIECES; i++) {
+                double from = (double) i / PIECES;
+                double to = (double) (i + 1) / PIECES;
+                areas.add(Box.around(xAt(from), yAt(from), xAt(to), yAt(to), air));
+            }
+            return areas;
+        }
+
+        private static double cubic(double a, double b, double c, double d, double t) {
+            double u = 1 - t;
+            return u * u * u * a + 3 * u * u * t * b + 3 * u * t * t * c + t * t * t * d;
+        }
+    }
+
+    /// A request in flight, or a status light.
+    record Dot(double x, double y, double radius, Tint tint, Tint halo, double haloRadius)
+            implements Shape {
+        /// The other dot at a share of the way from here to it, 0 to 1.
+        public Dot towards(Dot other, double share) {
+            return new Dot(
+                    x + (other.x - x) * share,
+                    y + (other.y - y) * share,
+                    other.radius,
+                    other.tint,
+                    other.halo,
+                    other.haloRadius);
+        }
+
+        @Override
+        public Box bounds() {
+            double reach = Math.max(radius, haloRadius) + 1;
+            return Box.around(x, y, x, y, reach);
+        }
+    }
+
+    /// A request that is waiting at its broker.
+    record Ring(double x, double y, double radius, double width, Tint tint, Tint on)
+            implements Shape {
+        @Override
+        public Box bounds() {
+            return Box.around(x, y, x, y, radius + width + 1);
+        }
+    }
+
+    /// @param heights 0 to 1, left to right; a value below 0 leaves a gap
+    record Bars(Box box, List<Double> heights, Tint tint) implements Shape {
+        @Override
+        public Box bounds() {
+            return box.inset(-1);
+        }
+    }
+
+    record Icon(Glyph glyph, Box box, Tint tint) implements Shape {
+        @Override
+        public Box bounds() {
+            return box.inset(-ICON_AIR);
+        }
+    }
+
+    /// Shapes that fade in or out.
+    ///
+    /// @param opacity 0 to 1
+    record Translucent(double opacity, List<Shape> shapes) implements Shape {
+        @Override
+        public Box bounds() {
+            return Box.union(shapes.stream().map(Shape::bounds).toList());
+        }
+    }
+
+    /// Signs that the fonts lack.
+    enum Glyph {
+        CROSS,
+        SQUARE,
+        RESTART,
+        DASH,
+        LOCK,
+        /// A clock: lagging.
+        LATE,
+        /// Two bars: paused, or a button that pauses.
+        BARS,
+        /// Resume.
+        TRIANGLE,
+        /// An arrow to a bar: a producer.
+        WRITES,
+        /// An arrow from a bar: a consumer.
+        READS,
+        /// Three dots: more actions.
+        DOTS,
+        /// An exclamation mark: a problem.
+        ALERT
+    }
+}

@@ -1,0 +1,184 @@
+package dev.vitrine.picture.shapes;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.IntFunction;
+import java.util.function.Predicate;
+
+/// Shortens a name so that it still differs from other names: `streams…changelog` beside
+/// `streams…repartition`.
+final class ShortName {
+    private static final String ELLIPSIS = "…";
+    private static final String SEPARATORS = "-_. ";
+
+    /// A difference is seen if this many letters of it are shown.
+    private static final int LETTERS_MIN = 4;
+
+    /// How many more parts of a name are kept for names that have the same end.
+    private static final int PARTS_MAX = 2;
+
+    private final String name;
+    private final List<String> others;
+    private final Predicate<String> fits;
+
+    private ShortName(String name, List<String> others, Predicate<String> fits) {
+        this.name = name;
+        this.others = others;
+        this.fits = fits;
+    }
+
+    /// @param cut the beginning of the name with an ellipsis; it is the result unless another name
+    ///   begins so
+    /// @param all the names of its kind, with or without this one
+    static String of(String name, String cut, List<String> all, Predicate<String> fits) {
+        // A name that only continues this one shows its own end.
+        List<String> others = all.stream().filter(each -> !each.startsWith(name)).toList();
+        ShortName shortName = new ShortName(name, others, fits);
+        int shared = others.stream().mapToInt(shortName::shared).max().orElse(0);
+        boolean isClear = shared < LETTERS_MIN || shared + LETTERS_MIN < cut.length();
+        String text = isClear ? "" : shortName.differingAt(shared);
+        return text.isEmpty() ? cut : text;
+    }
+
+    /// The first of these that fits: the name from the word that differs on, its last words, a part
+    /// from that word on, and a part from the letter that differs on.
+    private String differingAt(int place) {
+        int word = wordAt(place);
+        for (int from = word; from < name.length(); from = nextWord(from)) {
+            BitSet kept = withDifferences(range(from, name.length()));
+            if (fits.test(text(kept)) && (from == word || lookalikes(kept).isEmpty())) {
+                return longest(count -> with(kept, 0, count));
+            }
+        }
+        for (boolean isWithDifferences : List.of(true, false)) {
+            for (int letters : List.of(LETTERS_MIN, 1)) {
+                for (int from : List.of(word, place)) {
+                    BitSet part = range(from, Math.min(name.length(), place + letters));
+                    BitSet kept = isWithDifferences ? withDifferences(part) : part;
+                    if (fits.test(text(kept))) {
+                        return longest(count -> with(kept, from, count));
+                    }
+                }
+            }
+        }
+        return "";
+    }
+
+    /// Adds the places where names differ that would look the same.
+    private BitSet withDifferences(BitSet some) {
+        BitSet kept = some;
+        for (int part = 0; part < PARTS_MAX; part++) {
+            List<String> alike = lookalikes(kept);
+            if (alike.isEmpty()) {
+                break;
+            }
+            int place =
+                    shared(alike.stream().max(Comparator.comparingInt(this::shared)).orElseThrow());
+            kept = with(kept, Math.max(wordAt(place), place - LETTERS_MIN + 1), LETTERS_MIN);
+        }
+        return kept;
+    }
+
+    /// The other names that a text could stand for.
+    private List<String> lookalikes(BitSet kept) {
+        List<String> parts = parts(kept);
+        return others.stream().filter(other -> matches(other, parts)).toList();
+    }
+
+    private static boolean matches(String other, List<String> parts) {
+        if (!other.startsWith(parts.getFirst())) {
+            return false;
+        }
+        int at = parts.getFirst().length();
+        for (int i = 1; i < parts.size() - 1; i++) {
+            at = other.indexOf(parts.get(i), at);
+            if (at < 0) {
+                return false;
+            }
+            at += parts.get(i).length();
+        }
+        return other.endsWith(parts.getLast()) && other.length() - parts.getLast().length() >= at;
+    }
+
+    /// @param withCount keeps more letters for a higher count, and fits for 0
+    private String longest(IntFunction<BitSet> withCount) {
+        int low = 0;
+        int high = name.length();
+        while (low < high) {
+            int middle = (low + high + 1) / 2;
+            if (fits.test(text(withCount.apply(middle)))) {
+                low = middle;
+            } else {
+                high = middle - 1;
+            }
+        }
+        return text(withCount.apply(low));
+    }
+
+    private String text(BitSet kept) {
+        return String.join(ELLIPSIS, parts(kept));
+    }
+
+    /// The texts between the ellipses. The first and the last may be empty.
+    private List<String> parts(BitSet kept) {
+        List<String> parts = new ArrayList<>();
+        int from = 0;
+        while (true) {
+            int to = kept.nextClearBit(from);
+            parts.add(name.substring(from, to));
+            if (to == name.length()) {
+                return parts;
+            }
+            int next = kept.nextSetBit(to);
+            from = next < 0 ? name.length() : next;
+        }
+    }
+
+    private BitSet with(BitSet some, int from, int count) {
+        BitSet kept = range(from, Math.min(name.length(), from + count));
+        kept.or(some);
+        return kept;
+    }
+
+    private static BitSet range(int from, int to) {
+        BitSet range = new BitSet();
+        range.set(from, to);
+        return range;
+    }
+
+    /// How many letters at the beginning another name shares with this one.
+    private int shared(String other) {
+        int most = Math.min(name.length(), other.length());
+        int count = 0;
+        while (count < most && name.charAt(count) == other.charAt(count)) {
+            count++;
+        }
+        return count;
+    }
+
+    /// Where the word at a place begins; for a separator the next word.
+    private int wordAt(int place) {
+        if (isSeparator(place)) {
+            return Math.min(place + 1, name.length() - 1);
+        }
+        int start = place;
+        while (start > 0 && !isSeparator(start - 1)) {
+            start--;
+        }
+        return start;
+    }
+
+    private int nextWord(int from) {
+        int end = from;
+        while (end < name.length() && !isSeparator(end)) {
+            end++;
+        }
+        return end + 1;
+    }
+
+    private boolean isSeparator(int place) {
+        return SEPARATORS.indexOf(name.charAt(place)) >= 0;
+    }
+}

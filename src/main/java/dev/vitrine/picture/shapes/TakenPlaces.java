@@ -1,0 +1,183 @@
+package dev.vitrine.picture.shapes;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/// The places of a drawing that words must keep away from: texts, cells, wires, and what was
+/// reserved. It reads them from the layers, so nothing that is drawn needs to report its place.
+public final class TakenPlaces {
+    /// Between two signs of a line.
+    public static final double APART = 2;
+
+    /// A higher or wider plate is a background: a card, a row or a frame.
+    private static final double PLATE_HEIGHT_MAX = 64;
+
+    private static final double PLATE_WIDTH_MAX = 260;
+
+    /// Places are kept in bands of this height, so that a search reads only a few of them.
+    private static final double BAND = 32;
+
+    /// @param order in which it is painted
+    /// @param shape null for a reserved place
+    private record Taken(long order, Box box, @Nullable Shape shape) {}
+
+    private final List<DrawingBuilder> layers;
+
+    /// How many shapes of each layer are in the bands.
+    private final int[] read;
+
+    private final Map<Integer, List<Taken>> bands = new HashMap<>();
+
+    /// The places of the picture that rests below these layers; null for none.
+    private final @Nullable TakenPlaces resting;
+
+    /// @param layers from bottom to top
+    public TakenPlaces(DrawingBuilder... layers) {
+        this(null, layers);
+    }
+
+    private TakenPlaces(@Nullable TakenPlaces resting, DrawingBuilder[] layers) {
+        this.resting = resting;
+        this.layers = List.of(layers);
+        this.read = new int[layers.length];
+    }
+
+    /// These places and those of a layer that moves above them, for one frame.
+    public TakenPlaces with(DrawingBuilder moving) {
+        return new TakenPlaces(this, new DrawingBuilder[] {moving});
+    }
+
+    /// Keeps words away from a place where nothing is drawn.
+    public void reserve(Box box) {
+        add(new Taken(Long.MAX_VALUE, box, null));
+    }
+
+    public boolean isFree(Box box) {
+        return at(withAir(box), box, false).isEmpty();
+    }
+
+    /// Reserves a place if it is free.
+    public boolean take(Box box) {
+        boolean isFree = isFree(box);
+        if (isFree) {
+            reserve(box);
+        }
+        return isFree;
+    }
+
+    /// Whether a line can pass without crossing a text.
+    public boolean hasNoText(Box box) {
+        return at(box, box, false).stream().noneMatch(each -> each.shape instanceof Shape.Label);
+    }
+
+    /// Whether some words are written there already.
+    public boolean hasText(Box box, String text) {
+        return at(box, box, false).stream()
+                .anyMatch(each ->
+                        each.shape instanceof Shape.Label label && label.text().equals(text));
+    }
+
+    /// Whether a mark can lie on a wire there: it would cover nothing but lines.
+    public boolean hasOnlyLines(Box box) {
+        return at(withAir(box), box, false).stream()
+                .allMatch(each ->
+                        each.shape instanceof Shape.Wire
+                                || each.shape instanceof Shape.Path
+                                || each.shape instanceof Shape.Line);
+    }
+
+    /// The taken parts of a line of words. A plate that holds the whole line is its background.
+    public List<Box> in(Box line) {
+        return at(withAir(line), line, true).stream().map(Taken::box).toList();
+    }
+
+    /// The square pixels that a sign would cover there.
+    public double coveredBy(Box box) {
+        return at(box, box, false).stream()
+                .mapToDouble(each -> each.box.intersection(box).area())
+                .sum();
+    }
+
+    private static Box withAir(Box box) {
+        return new Box(box.x() - APART, box.y(), box.width() + 2 * APART, box.height());
+    }
+
+    /// A background hides what is painted before it.
+    private List<Taken> at(Box area, Box inner, boolean isLine) {
+        readLayers();
+        List<Taken> near = new ArrayList<>();
+        for (int band = band(area.y()); band <= band(area.bottom()); band++) {
+            for (Taken each : bands.getOrDefault(band, List.of())) {
+                if (each.box.overlaps(area) && band == band(Math.max(area.y(), each.box.y()))) {
+                    near.add(each);
+                }
+            }
+        }
+        near.sort(Comparator.comparingLong(Taken::order));
+        List<Taken> seen = resting == null ? new ArrayList<>() : resting.at(area, inner, isLine);
+        for (Taken each : near) {
+            if (each.shape instanceof Shape.Plate plate
+                    && (isLarge(each.box) || (isLine && each.box.contains(inner)))) {
+                if (plate.fill() != null && each.box.contains(inner)) {
+                    seen.clear();
+                }
+            } else {
+                seen.add(each);
+            }
+        }
+        return seen;
+    }
+
+    private static boolean isLarge(Box plate) {
+        return plate.height() > PLATE_HEIGHT_MAX
+                || (plate.width() > PLATE_WIDTH_MAX && plate.height() > DrawingBuilder.PILL_HEIGHT);
+    }
+
+    private void readLayers() {
+        for (int layer = 0; layer < read.length; layer++) {
+            List<Shape> shapes = layers.get(layer).shapes();
+            for (; read[layer] < shapes.size(); read[layer]++) {
+                Shape shape = shapes.get(read[layer]);
+                for (Box box : boxes(shape)) {
+                    add(new Taken((long) layer << Integer.SIZE | read[layer], box, shape));
+                }
+            }
+        }
+    }
+
+    private static List<Box> boxes(Shape shape) {
+        return switch (shape) {
+            case Shape.Label label -> List.of(label.box());
+            case Shape.Plate plate -> List.of(plate.box());
+            case Shape.Icon icon -> List.of(icon.box());
+            case Shape.Line it -> List.of(Box.around(it.x1(), it.y1(), it.x2(), it.y2(), 0.5));
+            case Shape.Path it ->
+                    IntStream.range(1, it.xs().size())
+                            .mapToObj(i ->
+                                    Box.around(
+                                            it.xs().get(i - 1),
+                                            it.ys().get(i - 1),
+                                            it.xs().get(i),
+                                            it.ys().get(i),
+                                            0.5))
+                            .toList();
+            default -> shape.areas();
+        };
+    }
+
+    private void add(Taken taken) {
+        for (int band = band(taken.box.y()); band <= band(taken.box.bottom()); band++) {
+            bands.computeIfAbsent(band, _ -> new ArrayList<>()).add(taken);
+        }
+    }
+
+    private static int band(double y) {
+        return (int) Math.floor(y / BAND);
+    }
+}

@@ -1,0 +1,240 @@
+package dev.vitrine.picture.sides;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.fault.Fault;
+import dev.vitrine.lesson.Action;
+import dev.vitrine.lesson.ChangeableSetting;
+import dev.vitrine.lesson.SettingChange;
+import dev.vitrine.lesson.ShownNames;
+import dev.vitrine.lesson.SideBySide;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.NumberFormats;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.picture.sides.Differences.Kind;
+import dev.vitrine.picture.sides.Differences.Row;
+import dev.vitrine.run.action.ActionLog;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+
+/// Draws the strip below two clusters: a table of what differs, and beside it a time line with the
+/// actions and the moment at which the clusters parted. The line shows only their order.
+record DifferenceStrip(DrawingBuilder drawing, Box area, ShownNames names) {
+    static final double HEIGHT = 92;
+
+    private static final int ROWS_MAX = 3;
+    private static final int ACTIONS_MAX = 3;
+    private static final double MARGIN = 16;
+    private static final double PITCH = 21;
+    private static final double DOT = 5;
+    private static final Tint GROUND = Tint.of(Ink.PANEL);
+
+    /// `acks=all`
+    static String text(SettingChange change) {
+        String name = change.setting().setting();
+        return change.value().equals(ChangeableSetting.DEFAULT)
+                ? say("%s not set", name)
+                : name + "=" + change.value();
+    }
+
+    /// @param partedAtMs empty while the clusters have not parted
+    void draw(
+            SideBySide sides,
+            Differences differences,
+            List<ActionLog.Done> actions,
+            OptionalLong partedAtMs) {
+        drawing.add(new Shape.Plate(area, 0, GROUND, null, 0, Shape.Dash.SOLID));
+        rule(area.x(), area.right(), area.y());
+        table(sides, differences);
+        timeLine(actions, partedAtMs);
+    }
+
+    private void rule(double from, double to, double y) {
+        drawing.add(new Shape.Line(from, y, to, y, 1, Tint.of(Ink.CARD_BORDER)));
+    }
+
+    private void table(SideBySide sides, Differences differences) {
+        int more = differences.different().size() - ROWS_MAX;
+        String title =
+                differences.different().isEmpty()
+                        ? say("Nothing differs")
+                        : more > 0 ? say("What differs (%s more)", more) : say("What differs");
+        cells(
+                0,
+                TextStyle.STRONG,
+                List.of(title, column(sides.left(), sides), column(sides.right(), sides)),
+                List.of(Ink.MUTED, Ink.MUTED, Ink.MUTED));
+        List<Row> rows =
+                Stream.concat(differences.different().stream(), differences.same().stream())
+                        .limit(ROWS_MAX)
+                        .toList();
+        for (int i = 0; i < rows.size(); i++) {
+            Row row = rows.get(i);
+            boolean differs = i < differences.different().size();
+            Ink ink = differs ? Ink.TEXT : Ink.MUTED;
+            List<String> texts =
+                    List.of(
+                            name(row),
+                            NumberFormats.grouped(row.left()),
+                            NumberFormats.grouped(row.right()));
+            Box box =
+                    cells(
+                            i + 1,
+                            differs ? TextStyle.TITLE : TextStyle.BODY,
+                            texts,
+                            List.of(ink, ink(row, row.left(), ink), ink(row, row.right(), ink)));
+            rule(box.x(), box.right(), box.y());
+            String said =
+                    say(
+                            "%s: %s on the left, %s on the right",
+                            texts.get(0), texts.get(1), texts.get(2));
+            drawing.add(
+                    new DrawnElement(
+                            (differs ? "differs-" : "same-") + i,
+                            DrawnElement.Role.NOTE,
+                            said,
+                            "",
+                            said,
+                            box));
+        }
+    }
+
+    /// Only the value if the setting's name leaves no room for it.
+    private String column(SettingChange change, SideBySide sides) {
+        double width = (area.width() / 2 - MARGIN) / 4 - DOT;
+        boolean fits =
+                Stream.of(text(sides.left()), text(sides.right()))
+                        .allMatch(each -> drawing.fit(each, width, TextStyle.STRONG).equals(each));
+        return fits ? text(change) : change.value();
+    }
+
+    private static Ink ink(Row row, long count, Ink usual) {
+        boolean isBad =
+                row.kind() == Kind.LOST
+                        || row.kind() == Kind.FAILED
+                        || row.kind() == Kind.READ_TWICE;
+        return !isBad ? usual : count > 0 ? Ink.DANGER_TEXT : Ink.GOOD_TEXT;
+    }
+
+    private Box cells(int line, TextStyle style, List<String> texts, List<Ink> inks) {
+        Box box =
+                new Box(
+                        area.x() + MARGIN,
+                        area.y() + 4 + line * PITCH,
+                        area.width() / 2 - MARGIN,
+                        PITCH);
+        double[] edges = {0, 0.5, 0.75, 1};
+        for (int i = 0; i < texts.size(); i++) {
+            String text =
+                    drawing.fit(texts.get(i), box.width() * (edges[i + 1] - edges[i]) - DOT, style);
+            drawing.label(
+                    Math.rint(box.x() + box.width() * edges[i]),
+                    box.centreY(),
+                    text,
+                    style,
+                    inks.get(i),
+                    GROUND);
+        }
+        return box;
+    }
+
+    private String name(Row row) {
+        return switch (row.kind()) {
+            case LOST -> say("Lost records of %s", names.of(row.name()));
+            case FAILED -> say("Failed records of %s", names.of(row.name()));
+            case READ_TWICE -> say("Records that %s read twice", names.of(row.name()));
+            case ACKNOWLEDGED -> say("Records that %s believes stored", names.of(row.name()));
+            case READ -> say("Records that %s has read", names.of(row.name()));
+            case LOG_END -> say("Length of the log of %s", row.name());
+            case SENT -> say("Records that %s has sent", names.of(row.name()));
+            case IN_SYNC -> say("In-sync replicas of %s", row.name());
+            case RUNNING -> say("Running brokers");
+        };
+    }
+
+    /// An action without words of its own is written as a lesson file has it.
+    private String words(Action action) {
+        return switch (action) {
+            case Action.Send send -> say("%s sends %s", names.of(send.producer()), send.records());
+            case Action.StartProducer(var plan) -> say("%s starts", names.of(plan.name()));
+            case Action.StartConsumer(var plan) -> say("%s starts", names.of(plan.name()));
+            case Action.StopClient(String client) -> say("%s stops", names.of(client));
+            case Action.CrashClient(String client) -> say("%s crashes", names.of(client));
+            case Action.Break(var template) ->
+                    switch (template.fault()) {
+                        case Fault.Hold _ -> say("requests are held");
+                        case Fault.Kill kill -> say("broker %s killed", kill.node());
+                        case Fault.Restart restart -> say("broker %s restarted", restart.node());
+                        default -> action.text();
+                    };
+            default -> action.text();
+        };
+    }
+
+    /// A fault for several brokers is one action for each. It gets one mark.
+    private List<ActionLog.Done> newest(List<ActionLog.Done> actions) {
+        List<ActionLog.Done> kept = new ArrayList<>();
+        for (ActionLog.Done each : actions) {
+            if (kept.isEmpty()
+                    || !(each.action() instanceof Action.Break)
+                    || !words(kept.getLast().action()).equals(words(each.action()))) {
+                kept.add(each);
+            }
+        }
+        return kept.subList(Math.max(0, kept.size() - ACTIONS_MAX), kept.size());
+    }
+
+    private void timeLine(List<ActionLog.Done> actions, OptionalLong partedAtMs) {
+        List<String> marks = new ArrayList<>();
+        int parted = partedAtMs.isPresent() ? 0 : -1;
+        for (ActionLog.Done each : newest(actions)) {
+            marks.add(words(each.action()));
+            if (partedAtMs.isPresent() && each.atMs() <= partedAtMs.getAsLong()) {
+                parted = marks.size();
+            }
+        }
+        String parting = say("from here on they differ");
+        if (parted >= 0) {
+            marks.add(parted, parting);
+        }
+        double from = area.centreX() + 2 * MARGIN;
+        double to = area.right() - MARGIN;
+        double y = area.centreY();
+        // The texts are above and below the line in turn, so each has the room of two marks.
+        double pitch = (to - from) / (ACTIONS_MAX + 2);
+        drawing.add(new Shape.Line(from, y, to, y, 3, Tint.of(Ink.CARD_BORDER)));
+        if (parted >= 0) {
+            double x = Math.rint(from + (parted + 1) * pitch);
+            drawing.add(new Shape.Line(x, y, to, y, 3, Tint.of(Ink.DANGER)));
+            drawing.add(
+                    new DrawnElement(
+                            "parting",
+                            DrawnElement.Role.NOTE,
+                            parting,
+                            "",
+                            parting,
+                            Box.around(x, y, x, y, 2 * DOT)));
+        }
+        for (int i = 0; i < marks.size(); i++) {
+            double x = Math.rint(from + (i + 1) * pitch);
+            Tint tint = Tint.of(i == parted ? Ink.DANGER_TEXT : Ink.MUTED);
+            TextStyle style = i == parted ? TextStyle.STRONG : TextStyle.BODY;
+            drawing.add(new Shape.Dot(x, y, DOT, tint, GROUND, DOT + 2));
+            drawing.labelCentred(
+                    x,
+                    y + (i % 2 == 0 ? -PITCH : PITCH),
+                    drawing.fit(marks.get(i), 2 * pitch - DOT, style),
+                    style,
+                    tint,
+                    GROUND);
+        }
+    }
+}

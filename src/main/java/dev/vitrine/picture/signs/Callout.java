@@ -1,0 +1,150 @@
+package dev.vitrine.picture.signs;
+
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.TakenPlaces;
+import dev.vitrine.picture.shapes.Tint;
+
+import java.util.List;
+import java.util.Optional;
+
+/// A pill that must be shown whatever is drawn already: a word that a lesson pins to a thing, or
+/// the mark of an answer. It stands above or below its thing where it covers no text and little
+/// else, with a line to it.
+///
+/// @param area the whole stage
+public record Callout(DrawingBuilder drawing, TakenPlaces taken, Box area) {
+    private static final double HEIGHT = DrawingBuilder.PILL_HEIGHT;
+
+    /// How far a pill may be from its thing.
+    private static final double REACH = 72;
+
+    private static final double STEP = 3;
+
+    /// From this width of a thing on, the pill may lie in it.
+    private static final double INSIDE_FROM = 130;
+
+    /// How many covered square pixels are as bad as one pixel of distance.
+    private static final double DISTANCE_COST = 0.2;
+
+    private static final double EDGE = 6;
+
+    /// From this distance on, a pill does not seem to belong to a thing.
+    private static final double APART = 30;
+
+    /// @param hasCells whether the pill must stay outside of the thing
+    /// @return the box of the pill
+    public Box draw(Box thing, boolean hasCells, String text, Ink ink) {
+        return draw(
+                thing,
+                place(thing, drawing.pillWidth(text), thing.width() >= INSIDE_FROM && !hasCells),
+                text,
+                ink);
+    }
+
+    /// Draws the pill above or below some records, or else after them.
+    public Box drawAtRecords(Box thing, String text, Ink ink) {
+        double width = drawing.pillWidth(text);
+        Box place = place(thing, width, false);
+        // A long line would cross the offsets and ticks of the records.
+        Box beside = new Box(thing.right() + 2 * EDGE, thing.centreY() - HEIGHT / 2, width, HEIGHT);
+        if (!place.inset(-HEIGHT).overlaps(thing)
+                && area.contains(beside)
+                && taken.isFree(beside.inset(-STEP))) {
+            drawing.add(
+                    new Shape.Line(
+                            thing.right(),
+                            thing.centreY(),
+                            beside.x(),
+                            thing.centreY(),
+                            2,
+                            Tint.of(ink)));
+            return drawing.pill(beside.centreX(), beside.centreY(), text, ink, true);
+        }
+        return draw(thing, place, text, ink);
+    }
+
+    /// Draws the pill only if it covers no text.
+    public Optional<Box> drawIfFree(Box thing, String text, Ink ink) {
+        return Optional.of(place(thing, drawing.pillWidth(text), false))
+                .filter(place ->
+                        area.contains(place) && taken.hasNoText(place.inset(-TakenPlaces.APART)))
+                .map(place -> draw(thing, place, text, ink));
+    }
+
+    private Box draw(Box thing, Box place, String text, Ink ink) {
+        double x =
+                Math.clamp(
+                        place.centreX(),
+                        thing.x() + Math.min(EDGE, thing.width() / 2),
+                        thing.right() - Math.min(EDGE, thing.width() / 2));
+        double top = Math.min(place.bottom(), thing.bottom());
+        double bottom = Math.max(place.y(), thing.y());
+        // The line has gaps for the texts on its way.
+        double from = top;
+        for (double y = top; y < bottom; y++) {
+            boolean isText = !taken.hasNoText(new Box(x - 1, y, 2, 1));
+            if ((isText || y + 1 >= bottom) && from < y) {
+                drawing.add(new Shape.Line(x, from, x, isText ? y : bottom, 2, Tint.of(ink)));
+            }
+            from = isText ? y + 1 : from;
+        }
+        return drawing.pill(place.centreX(), place.centreY(), text, ink, true);
+    }
+
+    private Box place(Box thing, double width, boolean mayLieInside) {
+        // A card of one line has room only beside its name.
+        if (mayLieInside && thing.height() < 3 * HEIGHT) {
+            for (double x = thing.x() + EDGE; x + width + EDGE <= thing.right(); x += STEP) {
+                Box place = new Box(x, thing.centreY() - HEIGHT / 2, width, HEIGHT);
+                if (taken.isFree(place.inset(-STEP))) {
+                    return place;
+                }
+            }
+        }
+        double shift = Math.max(0, Math.abs(width - thing.width()) / 2 - EDGE);
+        Box best = new Box(thing.centreX() - width / 2, thing.y() - HEIGHT / 2, width, HEIGHT);
+        double least = Double.MAX_VALUE;
+        for (double gap = mayLieInside ? -HEIGHT - 2 * EDGE : STEP; gap <= REACH; gap += STEP) {
+            for (double y : new double[] {thing.y() - gap - HEIGHT, thing.bottom() + gap}) {
+                for (double dx : new double[] {0, -shift, shift}) {
+                    double x =
+                            Math.max(
+                                    0,
+                                    Math.min(
+                                            thing.centreX() + dx - width / 2,
+                                            area.right() - width));
+                    Box place = new Box(x, y, width, HEIGHT);
+                    double cost =
+                            taken.coveredBy(place.inset(-1))
+                                    + (taken.hasNoText(place.inset(-TakenPlaces.APART))
+                                            ? 0
+                                            : place.area())
+                                    + DISTANCE_COST * (gap + (dx == 0 ? 0 : EDGE));
+                    if (area.contains(place) && cost < least) {
+                        best = place;
+                        least = cost;
+                    }
+                }
+            }
+        }
+        return best;
+    }
+
+    /// Writes a hint into a free corner that is near none of the things, if there is one.
+    public void drawAwayFrom(List<Box> things, String text, Ink ink) {
+        double width = drawing.pillWidth(text);
+        for (double y : new double[] {EDGE, area.bottom() - EDGE - HEIGHT}) {
+            for (double x : new double[] {EDGE, area.right() - EDGE - width}) {
+                Box place = new Box(x, y, width, HEIGHT);
+                if (taken.isFree(place)
+                        && things.stream().noneMatch(place.inset(-APART)::overlaps)) {
+                    drawing.pill(place.centreX(), place.centreY(), text, ink, false);
+                    return;
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,23 @@
+package dev.vitrine.picture.signs;
+
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.SignMeaning;
+
+/// The value of an invisible element: a text refers to this sign, and it is not drawn.
+public record Dropped(SignMeaning meaning, Cause cause) implements DrawnElement.Value {
+
+    public enum Cause {
+        NO_ROOM,
+        /// A pin has only its word, because its arrow has no room.
+        NO_ARROW,
+        /// Only the brokers' cards have this sign, and they have no room.
+        NOT_IN_GRID
+    }
+
+    public DrawnElement element(String id) {
+        return new DrawnElement(
+                        "dropped-" + id, DrawnElement.Role.SIGN, "", "", "", new Box(0, 0, 0, 0))
+                .with(this);
+    }
+}

@@ -1,0 +1,142 @@
+package dev.vitrine.picture.signs;
+
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.projection.snapshot.Snapshot.Range;
+import dev.vitrine.projection.snapshot.Subject;
+
+import java.util.List;
+
+/// Words about a thing on the stage.
+///
+/// @param id of its element
+/// @param forms the longest first
+/// @param isNamed whether a text of the lesson refers to it
+/// @param tip empty for none. With a tip, a click selects the first thing that it is about
+public record Note(
+        String id,
+        List<String> forms,
+        Look look,
+        SignMeaning meaning,
+        Anchor at,
+        boolean isNamed,
+        String tip) {
+    /// A narrower element is hard to point at.
+    private static final double WIDTH_MIN = 14;
+
+    public enum Look {
+        /// For names and roles.
+        QUIET,
+        STRONG,
+        PILL,
+        /// For news.
+        FILLED_PILL,
+        /// A filled pill as wide as its records.
+        BAR,
+        /// A filled pill, and a frame around its records.
+        FRAME,
+        /// Words in a bracket along its records.
+        BRACKET,
+        /// A bracket that points to the newer records.
+        ARROW,
+        /// A bracket that points to the older records.
+        ARROW_BACK;
+
+        boolean isBracket() {
+            return this == BRACKET || this == ARROW || this == ARROW_BACK;
+        }
+
+        boolean isPill() {
+            return this != QUIET && this != STRONG && !isBracket();
+        }
+
+        TextStyle style() {
+            return this == QUIET ? TextStyle.BODY : TextStyle.STRONG;
+        }
+    }
+
+    public static Note of(String id, Look look, SignMeaning meaning, String... forms) {
+        return new Note(id, List.of(forms), look, meaning, Anchor.NAME, false, "");
+    }
+
+    public Note withTip(String words) {
+        return new Note(id, forms, look, meaning, at, isNamed, words);
+    }
+
+    public Note named(boolean isNamedNow) {
+        return new Note(id, forms, look, meaning, at, isNamedNow, tip);
+    }
+
+    /// The same at some records. Its id gets the first offset.
+    ///
+    /// @param to exclusive
+    public Note over(long from, long to) {
+        String group =
+                meaning.about().getFirst() instanceof Subject.OfGroup(String name) ? name : "";
+        Range offsets = new Range(from, to);
+        Anchor cells = new Anchor.Cells(offsets, group, offsets);
+        return new Note(id + "-" + from, forms, look, meaning.at(from, to), cells, isNamed, tip);
+    }
+
+    /// The same where only some of its records have a cell.
+    Note within(Range shown) {
+        return at instanceof Anchor.Cells(Range offsets, String group, Range _)
+                ? new Note(
+                        id,
+                        forms,
+                        look,
+                        meaning,
+                        new Anchor.Cells(offsets, group, shown),
+                        isNamed,
+                        tip)
+                : this;
+    }
+
+    /// The same after the last record of its log.
+    public Note after(Range offsets) {
+        return at(new Anchor.End(offsets), offsets);
+    }
+
+    /// The same at the gap before a record.
+    public Note before(long offset) {
+        return new Note(id, forms, look, meaning, new Anchor.Gap(offset), isNamed, tip);
+    }
+
+    public Note atTruncated(Range offsets) {
+        return at(new Anchor.Truncated(offsets), offsets);
+    }
+
+    private Note at(Anchor anchor, Range offsets) {
+        return new Note(
+                id, forms, look, meaning.at(offsets.from(), offsets.to()), anchor, isNamed, tip);
+    }
+
+    /// Only with its shortest form, so that the notes of a column look alike.
+    public Note shortest() {
+        return new Note(id, List.of(forms.getLast()), look, meaning, at, isNamed, tip);
+    }
+
+    /// Only with its longest form.
+    public Note longest() {
+        return new Note(id, List.of(forms.getFirst()), look, meaning, at, isNamed, tip);
+    }
+
+    /// @param text the form that is shown
+    public DrawnElement element(String text, Box box) {
+        boolean hasTip = !tip.isEmpty();
+        double width = Math.max(WIDTH_MIN, box.width());
+        Sign sign = meaning.sign();
+        return new DrawnElement(
+                        id,
+                        hasTip ? DrawnElement.Role.READING : DrawnElement.Role.SIGN,
+                        text,
+                        hasTip && sign != null ? sign.name() : "",
+                        tip,
+                        new Box(box.centreX() - width / 2, box.y(), width, box.height()),
+                        hasTip ? meaning.about().getFirst() : null)
+                .with(meaning);
+    }
+}

@@ -1,0 +1,308 @@
+package dev.vitrine.picture.signs;
+
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.TakenPlaces;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.picture.signs.Note.Look;
+import dev.vitrine.projection.snapshot.Subject;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
+
+/// Gives each sign of the stage a free place. It serves first those that a text refers to, and then
+/// the others in their order. A note gets its longest form that fits anywhere.
+public final class Placer {
+    /// Between a note and its neighbours in a line.
+    private static final double GAP = 6;
+
+    /// Only the shortest form of a note may reach further beyond its line.
+    private static final double BEYOND_WIDTH_MAX = 130;
+
+    private static final double IN_LINE_MIN = 20;
+
+    /// Their records have a look of their own, so one note explains them all.
+    private static final Set<Sign> LOOK_ALIKE = EnumSet.of(Sign.MARKER, Sign.ABORTED);
+
+    private record Request(boolean isNamed, Runnable draw) {}
+
+    /// @param cells the records that it is about; null for none
+    private record Left(Note note, List<Place> places, @Nullable Box cells) {}
+
+    private final DrawingBuilder drawing;
+    private final TakenPlaces taken;
+    private final List<Request> requests = new ArrayList<>();
+    private final List<Left> left = new ArrayList<>();
+
+    /// The forms of the notes that have a place.
+    private final Set<List<String>> written = new HashSet<>();
+
+    /// The whole stage; null until the signs are served.
+    private @Nullable Box stage;
+
+    /// @param drawing gets the notes
+    public Placer(DrawingBuilder drawing, TakenPlaces taken) {
+        this.drawing = drawing;
+        this.taken = taken;
+    }
+
+    public TakenPlaces taken() {
+        return taken;
+    }
+
+    /// For a sign with shapes of its own, such as a flag. When it is served, it asks [#find] or
+    /// [#taken] for its place.
+    public void add(boolean isNamed, Runnable draw) {
+        requests.add(new Request(isNamed, draw));
+    }
+
+    /// @param places the best first
+    public void add(Note note, List<Place> places) {
+        add(note, places, null);
+    }
+
+    /// @param cells the records that it is about; null for none
+    void add(Note note, List<Place> places, @Nullable Box cells) {
+        add(note.isNamed(), () -> draw(note, places, cells));
+    }
+
+    /// Draws the signs that were added. A note that a text refers to and that has no room in its
+    /// lines reaches beyond one, becomes a [Callout] nearby, or else is [Dropped].
+    ///
+    /// @param area the whole stage
+    public void draw(Box area) {
+        stage = area;
+        requests.sort(Comparator.comparing(request -> !request.isNamed));
+        requests.forEach(request -> request.draw.run());
+        requests.clear();
+        for (Left each : left.reversed()) {
+            if (each.cells != null
+                    && LOOK_ALIKE.contains(each.note.meaning().sign())
+                    && !written.add(each.note.forms())) {
+                drawing.add(each.note.element(each.note.forms().getLast(), each.cells));
+            } else if (each.cells != null || !drawBeyondLine(each)) {
+                callOut(each, area);
+            }
+        }
+        left.clear();
+    }
+
+    /// Above or below its line, a note would seem to belong to another row.
+    private boolean drawBeyondLine(Left each) {
+        Note note = each.note;
+        for (String text : note.forms()) {
+            double width = drawing.pillWidth(text);
+            if (text.isEmpty()
+                    || (width > BEYOND_WIDTH_MAX && !text.equals(note.forms().getLast()))) {
+                continue;
+            }
+            for (Place place : each.places) {
+                Box line = place.line();
+                // Wholly in the next column, it would seem to be about another broker.
+                boolean isOfBroker =
+                        note.meaning().about().stream()
+                                .limit(1)
+                                .anyMatch(it ->
+                                        it instanceof Subject.OfReplica
+                                                || it instanceof Subject.OfNode);
+                double reach = isOfBroker ? width - IN_LINE_MIN : width + GAP;
+                Box wider =
+                        new Box(
+                                line.x() - reach,
+                                line.y(),
+                                line.width() + 2 * reach,
+                                line.height());
+                Optional<Box> free =
+                        find(
+                                        new Place(wider, line.centreX() - width / 2, place.on()),
+                                        width,
+                                        DrawingBuilder.PILL_HEIGHT)
+                                .filter(box ->
+                                        line.width() > 0
+                                                && box.height() == DrawingBuilder.PILL_HEIGHT);
+                if (free.isPresent()) {
+                    Box box = free.get();
+                    drawing.add(
+                            note.element(
+                                    text,
+                                    drawing.pill(
+                                            box.centreX(),
+                                            box.centreY(),
+                                            text,
+                                            note.meaning().ink(),
+                                            true)));
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    private void callOut(Left each, Box area) {
+        Note note = each.note;
+        for (String text : note.forms()) {
+            Optional<Box> box =
+                    Optional.ofNullable(each.cells)
+                            .or(() -> each.places.stream().map(Place::line).findFirst())
+                            .filter(_ -> !text.isEmpty())
+                            .flatMap(thing ->
+                                    new Callout(drawing, taken, area)
+                                            .drawIfFree(thing, text, note.meaning().ink()));
+            if (box.isPresent()) {
+                drawing.add(note.element(text, box.get()));
+                return;
+            }
+        }
+        drawing.add(new Dropped(note.meaning(), Dropped.Cause.NO_ROOM).element(note.id()));
+    }
+
+    private void draw(Note note, List<Place> places, @Nullable Box cells) {
+        Look look = note.look();
+        for (String text : note.forms().stream().filter(form -> !form.isEmpty()).toList()) {
+            double width =
+                    look.isPill()
+                            ? drawing.pillWidth(text)
+                            : Math.ceil(drawing.width(text, look.style()));
+            boolean isStretched = cells != null && (look == Look.BAR || look.isBracket());
+            // Only the shortest form may be much wider than its records.
+            if (cells != null
+                    && isStretched
+                    && !fits(look, width, cells)
+                    && !text.equals(note.forms().getLast())) {
+                continue;
+            }
+            double full = cells != null && isStretched ? Math.max(width, cells.width()) : width;
+            // In a full line a bracket needs room only for its words.
+            if (write(note, text, full, places, cells)
+                    || (cells != null
+                            && look.isBracket()
+                            && write(note, text, width, along(cells, places, look), cells))) {
+                return;
+            }
+        }
+        if (cells != null && (look == Look.FRAME || !(note.at() instanceof Anchor.Cells))) {
+            // The look of the records says it.
+            drawing.add(note.element(note.forms().getLast(), cells));
+        } else if (note.isNamed()) {
+            left.add(new Left(note, places, cells));
+        }
+    }
+
+    /// Whether words suit a bar or a bracket along some cells.
+    static boolean fits(Look look, double width, Box cells) {
+        return Math.ceil(width)
+                <= cells.width() + (look == Look.BAR ? 3 : look == Look.BRACKET ? -2 : -6) * GAP;
+    }
+
+    /// An arrow without one of its ends would seem to mean fewer records.
+    private List<Place> along(Box cells, List<Place> places, Look look) {
+        List<Place> parts = new ArrayList<>();
+        for (Place place : places) {
+            Box part = new Box(cells.x(), place.line().y(), cells.width(), place.line().height());
+            boolean hasEnds =
+                    DoubleStream.of(part.x() + 2 * GAP, part.right() - 3 * GAP)
+                            .allMatch(x ->
+                                    taken.in(new Box(x, part.centreY() - 1, GAP, 2)).isEmpty());
+            if (look == Look.BRACKET || (hasEnds && part.width() > BEYOND_WIDTH_MAX)) {
+                parts.add(new Place(part, cells.centreX(), 0.5, false, place.on()));
+            }
+        }
+        return parts;
+    }
+
+    /// @return whether one of the places had room
+    private boolean write(
+            Note note, String text, double width, List<Place> places, @Nullable Box cells) {
+        Look look = note.look();
+        double height = look.isPill() ? DrawingBuilder.PILL_HEIGHT : look.style().height();
+        for (Place place : places) {
+            Optional<Box> free = find(place, width, height);
+            if (free.isPresent()) {
+                Box box = paint(note, text, free.get(), place.on(), cells);
+                written.add(note.forms());
+                // Frames around the lags of low rows would overlap.
+                boolean withCells =
+                        look != Look.BAR
+                                && note.meaning().sign() != Sign.LAG
+                                && !(note.at() instanceof Anchor.Cells && look == Look.FILLED_PILL);
+                drawing.add(
+                        note.element(text, cells != null && withCells ? box.union(cells) : box));
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /// The free box in a line that is nearest to the wanted one. A low line makes it lower.
+    public Optional<Box> find(Place place, double width, double height) {
+        Box line = place.line();
+        if (width > line.width() || line.height() < TextStyle.STRONG.height()) {
+            return Optional.empty();
+        }
+        double high = Math.min(height, line.height());
+        double y = line.y() + Math.round((line.height() - high) / 2);
+        List<Box> near = taken.in(new Box(line.x(), y, line.width(), high));
+        double wanted =
+                Math.clamp(
+                        Math.rint(place.x() - place.align() * width),
+                        line.x(),
+                        line.right() - width);
+        // Bars over neighbouring records are as close as their cells.
+        double air = place.staysAtPoint() ? TakenPlaces.APART : GAP;
+        return Stream.concat(
+                        Stream.of(wanted),
+                        near.stream()
+                                .flatMap(
+                                        box -> Stream.of(box.right() + air, box.x() - air - width)))
+                .filter(x -> x >= line.x() && x <= line.right() - width)
+                .filter(x ->
+                        !place.staysAtPoint()
+                                || (x + GAP <= place.x() && place.x() <= x + width - GAP))
+                .sorted(Comparator.comparingDouble(x -> Math.abs(x - wanted)))
+                .map(x -> new Box(x, y, width, high))
+                .filter(box -> stage == null || stage.contains(box.inset(1)))
+                .filter(box -> near.stream().noneMatch(box.inset(1 - air)::overlaps))
+                .findFirst();
+    }
+
+    /// @return all that it has drawn
+    private Box paint(Note note, String text, Box box, Tint on, @Nullable Box cells) {
+        Look look = note.look();
+        Tint ink = Tint.of(note.meaning().ink());
+        if (look.isPill()) {
+            Tint card = Tint.of(Ink.CARD);
+            Tint fill = look == Look.PILL ? card : ink;
+            drawing.add(new Shape.Plate(box, box.height() / 2, fill, ink, 1, Shape.Dash.SOLID));
+            drawing.labelCentred(
+                    box.centreX(),
+                    box.centreY(),
+                    text,
+                    look.style(),
+                    look == Look.PILL ? ink : card,
+                    fill);
+            return box;
+        }
+        drawing.labelCentred(box.centreX(), box.centreY(), text, look.style(), ink, on);
+        if (!look.isBracket() || cells == null) {
+            taken.reserve(box);
+            return box;
+        }
+        double width = drawing.width(text, look.style());
+        Box words = new Box(box.centreX() - width / 2, box.y(), width, box.height());
+        taken.reserve(words);
+        return new Bracket(drawing, taken, note, words, cells).draw();
+    }
+}

@@ -1,0 +1,138 @@
+package dev.vitrine.picture.signs.marks;
+
+import static dev.vitrine.picture.shapes.NumberFormats.kilobytes;
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.picture.logs.Cell;
+import dev.vitrine.picture.logs.StoredBatch;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.projection.snapshot.Subject;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// A bracket and a bar for the bytes of each stored batch. The outline of a bar is the size without
+/// compression. All bars of a log have the same scale.
+record BatchBytes(SignLines lines, Ink ink) {
+    /// Keeps the brackets of neighbours apart.
+    private static final double INSET = 2;
+
+    private static final double HOOK = 5;
+
+    /// From the bracket to the bar.
+    private static final double AIR = 3;
+
+    private static final double PADDING = 5;
+    private static final double RADIUS = 3;
+
+    void draw(Box line, List<Cell> cells) {
+        List<StoredBatch> batches = StoredBatch.of(cells);
+        double perByte =
+                batches.stream()
+                        .mapToDouble(batch ->
+                                span(line, batch).width() / Math.max(1, batch.plainBytes()))
+                        .min()
+                        .orElse(0);
+        for (StoredBatch batch : batches) {
+            Box span = span(line, batch);
+            List<Subject> about = new ArrayList<>(List.of(lines.replica()));
+            cells.stream()
+                    .filter(cell -> cell.offset() == batch.from())
+                    .flatMap(cell -> Stream.ofNullable(cell.record()))
+                    .flatMap(record -> Stream.ofNullable(record.id()))
+                    .forEach(id -> about.add(new Subject.OfClient(id.producer())));
+            if (lines.take(span)) {
+                draw(batch, span, perByte, about);
+            }
+        }
+    }
+
+    private Box span(Box line, StoredBatch batch) {
+        Box cells = lines.at(line, batch.from(), batch.to());
+        return SignLines.in(line, cells.x() + INSET, cells.width() - 2 * INSET);
+    }
+
+    private void draw(StoredBatch batch, Box span, double perByte, List<Subject> about) {
+        DrawingBuilder drawing = lines.drawing();
+        Tint fill = Tint.of(ink);
+        drawing.add(StoredBatch.bracket(span.x(), span.right(), span.y(), HOOK, fill));
+        Box whole =
+                new Box(
+                        span.x(),
+                        span.y() + AIR,
+                        Math.max(2, Math.round(batch.plainBytes() * perByte)),
+                        span.height() - 1);
+        double width = Math.clamp(Math.rint(batch.size().batchBytes() * perByte), 2, whole.width());
+        drawing.add(new Shape.Plate(whole, RADIUS, null, fill, 1, Shape.Dash.DASHED));
+        drawing.add(
+                new Shape.Plate(
+                        SignLines.in(whole, whole.x(), width),
+                        RADIUS,
+                        fill,
+                        null,
+                        0,
+                        Shape.Dash.SOLID));
+        Box bar = SignLines.in(whole, whole.x(), width);
+        List<String> texts = texts(batch);
+        write(
+                texts,
+                bar,
+                List.of(
+                        bar,
+                        SignLines.in(whole, bar.right(), whole.right() - bar.right()),
+                        SignLines.in(whole, whole.right(), span.right() - whole.right())));
+        for (Sign sign : List.of(Sign.BATCH, Sign.BATCH_BYTES)) {
+            Box box =
+                    sign == Sign.BATCH
+                            ? span.union(lines.track().cell(batch.from()))
+                            : SignLines.in(whole, span.x(), span.width());
+            drawing.sign(
+                    lines.log().row().id(sign.word()) + "-" + batch.from(),
+                    sign == Sign.BATCH ? say("one batch") : texts.getFirst(),
+                    box,
+                    new SignMeaning(sign, about, null, ink).at(batch.from(), batch.to()));
+        }
+    }
+
+    /// Writes the longest text that fits, into the widest place.
+    ///
+    /// @param places the bar, the rest of its outline, and the room after the outline
+    private void write(List<String> texts, Box bar, List<Box> places) {
+        DrawingBuilder drawing = lines.drawing();
+        Box place = Collections.max(places, Comparator.comparingDouble(Box::width));
+        boolean isOnBar = place.equals(bar);
+        Tint fill = Tint.of(ink);
+        texts.stream()
+                .filter(each ->
+                        drawing.width(each, TextStyle.STRONG) <= place.width() - 2 * PADDING)
+                .findFirst()
+                .ifPresent(text ->
+                        drawing.label(
+                                place.x() + PADDING,
+                                place.centreY(),
+                                text,
+                                TextStyle.STRONG,
+                                isOnBar ? lines.track().palette().letterOn(fill) : ink,
+                                isOnBar ? fill : lines.track().on()));
+    }
+
+    /// The longest first.
+    private static List<String> texts(StoredBatch batch) {
+        String size = kilobytes(batch.size().batchBytes());
+        if (!batch.isCompressed()) {
+            return List.of(say("%s, not compressed", size), size);
+        }
+        String named = batch.size().compression() + ": " + size;
+        return List.of(say("%s instead of %s", named, kilobytes(batch.plainBytes())), named, size);
+    }
+}

@@ -1,0 +1,42 @@
+package dev.vitrine.picture.signs.marks;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.picture.scene.Replication;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.picture.shapes.Tint;
+
+/// Draws an empty box with words in place of a log whose disk was wiped.
+public final class EmptyDisk {
+    private static final double RADIUS = 7;
+    private static final double EDGE = 1.5;
+    private static final double PADDING = 12;
+
+    private EmptyDisk() {}
+
+    /// @param row where the cells would be
+    public static void draw(DrawingBuilder drawing, Replication replication, int node, Box row) {
+        String whole = say("empty disk: its records are gone");
+        double room = row.width() - 2 * PADDING;
+        TextStyle style = TextStyle.TITLE;
+        String text =
+                drawing.width(whole, style) <= room
+                        ? whole
+                        : drawing.fit(say("empty disk"), room, style);
+        Tint fill = Tint.of(Ink.CARD);
+        drawing.add(
+                new Shape.Plate(row, RADIUS, fill, Tint.of(Ink.DANGER), EDGE, Shape.Dash.DOTTED));
+        drawing.label(row.x() + PADDING, row.centreY(), text, style, Ink.DANGER_TEXT, fill);
+        drawing.sign(
+                "empty-disk-" + replication.partition().id() + "@" + node,
+                text,
+                row,
+                SignMeaning.of(Sign.EMPTY_DISK, Ink.DANGER_TEXT, replication.replica(node)));
+    }
+}

@@ -1,0 +1,58 @@
+package dev.vitrine.picture.signs.marks;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.event.Event.EpochStart;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.picture.frames.geometry.RecordMeasures;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+
+import java.util.List;
+
+/// Draws a band below the records of each leader epoch, with its name. Where the name does not fit,
+/// the band has only the number.
+record EpochBands(LogSigns signs) {
+    private static final double RADIUS = 4;
+    private static final double WASH = 0.1;
+    private static final double AIR = 2;
+
+    void draw() {
+        ReplicaView log = signs.log();
+        List<EpochStart> epochs = log.epochs();
+        for (int i = 0; i < epochs.size(); i++) {
+            int epoch = epochs.get(i).leaderEpoch();
+            long from = Math.max(log.logStartOffset(), epochs.get(i).startOffset());
+            long next = i + 1 < epochs.size() ? epochs.get(i + 1).startOffset() : Long.MAX_VALUE;
+            long to = Math.min(next, log.logEndOffset());
+            signs.cells(from, to).ifPresent(cells -> band(cells, epoch, from, to));
+        }
+    }
+
+    private void band(Box cells, int epoch, long from, long to) {
+        DrawingBuilder drawing = signs.drawing();
+        double top = cells.bottom() + RecordMeasures.READ + RecordMeasures.OFFSETS + 1;
+        Box band = new Box(cells.x(), top, cells.width(), RecordMeasures.MARK);
+
+        int hue = Ink.hueOfEpoch(epoch);
+        Ink ink = Ink.hueText(hue);
+        Tint fill = Tint.mix(Ink.hue(hue), WASH, Ink.CARD);
+        drawing.add(new Shape.Plate(band, RADIUS, fill, Tint.of(ink), 1, Shape.Dash.SOLID));
+        String name = say("epoch %s", epoch);
+        double room = band.width() - 2 * AIR;
+        String text = drawing.width(name, LogSigns.STYLE) <= room ? name : Integer.toString(epoch);
+        if (drawing.width(text, LogSigns.STYLE) <= room) {
+            drawing.labelCentred(
+                    band.centreX(), band.centreY(), text, LogSigns.STYLE, Tint.of(ink), fill);
+        }
+        signs.sign(
+                "epoch-" + epoch,
+                name,
+                band.union(cells),
+                signs.meaning(Sign.EPOCH_RECORDS, ink).at(from, to));
+    }
+}

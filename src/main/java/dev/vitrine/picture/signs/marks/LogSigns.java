@@ -1,0 +1,129 @@
+package dev.vitrine.picture.signs.marks;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.picture.logs.Detail;
+import dev.vitrine.picture.logs.LogDrawing;
+import dev.vitrine.picture.logs.OffsetWindow;
+import dev.vitrine.picture.scene.Replication;
+import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.NumberFormats;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.picture.signs.Placer;
+import dev.vitrine.projection.snapshot.Snapshot.Range;
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/// Draws at one replica's log what has shapes of its own: the places of records that it lacks or
+/// that are lost, the epochs, and the names of its lines.
+///
+/// @param lines those in which a name may stand
+record LogSigns(Replication replication, LogDrawing drawn, Placer placer, List<Box> lines) {
+    static final TextStyle STYLE = TextStyle.STRONG;
+    private static final double RADIUS = 5;
+    private static final double EDGE = 1.5;
+    private static final double WASH = 0.12;
+
+    void draw() {
+        StageContent content = replication.content();
+        Range missing = replication.missing(log());
+        if (missing.size() > 0) {
+            drawn.track().signs().add(say("%s behind", NumberFormats.grouped(missing.size())));
+        }
+        // Truncated records keep their places.
+        if (window().detail() != Detail.BAR && drawn.row().end() <= missing.from()) {
+            places(missing)
+                    .forEach(cell ->
+                            drawing()
+                                    .add(
+                                            new Shape.Plate(
+                                                    cell.inset(1),
+                                                    Math.min(RADIUS, cell.width() / 4),
+                                                    null,
+                                                    Tint.of(Ink.FAINT),
+                                                    EDGE,
+                                                    Shape.Dash.DOTTED)));
+        }
+        if (window().detail() == Detail.NAMED && isLeader()) {
+            Tint fill = Tint.mix(Ink.DANGER, WASH, drawn.track().on());
+            places(replication.lostEverywhere())
+                    .forEach(cell -> {
+                        drawing()
+                                .add(
+                                        new Shape.Plate(
+                                                cell,
+                                                RADIUS,
+                                                fill,
+                                                Tint.of(Ink.DANGER),
+                                                EDGE,
+                                                Shape.Dash.SOLID));
+                        drawing()
+                                .add(
+                                        new Shape.Icon(
+                                                Shape.Glyph.CROSS, cell, Tint.of(Ink.DANGER_TEXT)));
+                    });
+        }
+        if (!lines.isEmpty()
+                && content.coloursEpochs()
+                && replication.partition().replicas().size() > 1) {
+            new EpochBands(this).draw();
+        }
+        // In several logs that grow the names would come and go. The legend explains the line.
+        if (!content.isExplored() || content.partitions().size() == 1) {
+            placer.add(content.names(Sign.HIGH_WATERMARK), new MarkLines(this)::draw);
+        }
+    }
+
+    private Stream<Box> places(Range columns) {
+        return LongStream.range(
+                        Math.max(columns.from(), window().from()),
+                        Math.min(columns.to(), window().to()))
+                .mapToObj(drawn.track()::cell);
+    }
+
+    DrawingBuilder drawing() {
+        return drawn.track().drawing();
+    }
+
+    ReplicaView log() {
+        return drawn.row().log();
+    }
+
+    OffsetWindow window() {
+        return drawn.track().window();
+    }
+
+    boolean isLeader() {
+        return replication.partition().leader() == log().node();
+    }
+
+    /// The box around the visible cells of some columns; empty if none is visible.
+    ///
+    /// @param to exclusive
+    Optional<Box> cells(long from, long to) {
+        long first = Math.max(from, window().from());
+        long last = Math.min(to, window().to()) - 1;
+        return first > last
+                ? Optional.empty()
+                : Optional.of(drawn.track().cell(first).union(drawn.track().cell(last)));
+    }
+
+    SignMeaning meaning(Sign sign, Ink ink) {
+        return SignMeaning.of(sign, ink, replication.replica(log().node()));
+    }
+
+    void sign(String what, String text, Box box, SignMeaning meaning) {
+        drawing().sign(drawn.row().id(what), text, box, meaning);
+    }
+}

@@ -1,0 +1,107 @@
+package dev.vitrine.picture.signs.marks;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.picture.logs.Detail;
+import dev.vitrine.picture.logs.LogMark;
+import dev.vitrine.picture.scene.StageOptions;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.NumberFormats;
+import dev.vitrine.picture.shapes.TakenPlaces;
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Makes the lines of the high watermark and the last stable offset signs that a text can refer to,
+/// and names the leader's high watermark. [ReaderMarks] names the last stable offset.
+record MarkLines(LogSigns signs) {
+    /// From a line to its name.
+    private static final double GAP = 7;
+
+    /// Makes the box of a line wide enough for the mouse.
+    private static final double AIR = 6;
+
+    void draw() {
+        StageOptions options = signs.replication().content().options();
+        ReplicaView log = signs.log();
+        Box stable = signs.drawn().line(LogMark.LAST_STABLE_OFFSET);
+        Box high = signs.drawn().line(LogMark.HIGH_WATERMARK);
+        if (high != null) {
+            // In a single log it is the end of the log, which needs no name.
+            boolean matters =
+                    (signs.replication().partition().replicas().size() > 1 || stable != null)
+                            && (log.highWatermark() < log.logEndOffset()
+                                    || signs.replication()
+                                            .content()
+                                            .chapterWants(
+                                                    Sign.HIGH_WATERMARK,
+                                                    Sign.COMMITTED_RECORDS,
+                                                    Sign.UNCOMMITTED_RECORDS));
+            String text = say("high watermark %s", NumberFormats.grouped(log.highWatermark()));
+            if (!matters
+                    && WaitingBrackets.explainsLag(
+                            options, signs.replication().replica(log.node()))) {
+                matters = true;
+                text = say("end %s", NumberFormats.grouped(log.highWatermark()));
+            }
+            Box box = matters ? named(high, text) : high;
+            sign(Sign.HIGH_WATERMARK, text, box.union(widened(high)), Ink.TEXT);
+        }
+        if (stable != null && options.explains(Term.LAST_STABLE_OFFSET)) {
+            String text =
+                    say("last stable offset %s", NumberFormats.grouped(log.lastStableOffset()));
+            sign(Sign.LAST_STABLE_OFFSET, text, widened(stable), Ink.ACCENT);
+        }
+    }
+
+    private static Box widened(Box line) {
+        return new Box(line.x() - AIR, line.y(), line.width() + 2 * AIR, line.height());
+    }
+
+    private void sign(Sign sign, String text, Box box, Ink ink) {
+        signs.sign("line-" + sign.word(), text, box, signs.meaning(sign, ink));
+    }
+
+    /// Writes the name beside the line. Where cells are in the way, the line grows up or down to
+    /// it.
+    ///
+    /// @return the box of the name, or of the line if it gets none
+    private Box named(Box line, String text) {
+        if (!signs.isLeader() || signs.window().detail() == Detail.BAR) {
+            return line;
+        }
+        double width = signs.drawing().width(text, LogSigns.STYLE);
+        double height = LogSigns.STYLE.height();
+        double x = line.centreX();
+        Box cells = signs.drawn().track().box();
+        TakenPlaces taken = signs.placer().taken();
+        for (Box row : Stream.concat(Stream.of(cells), signs.lines().stream()).toList()) {
+            for (double left : List.of(x + GAP, x - GAP - width)) {
+                Box name = new Box(left, row.centreY() - height / 2, width, height);
+                double top = Math.min(name.y(), line.bottom());
+                double bottom = Math.max(name.bottom(), line.y());
+                boolean isReached =
+                        row.equals(cells) || taken.hasNoText(new Box(x - 2, top, 4, bottom - top));
+                if (row.contains(name) && isReached && taken.take(name)) {
+                    if (!row.equals(cells)) {
+                        signs.drawing().add(LogMark.HIGH_WATERMARK.line(x, top, bottom));
+                    }
+                    signs.drawing()
+                            .label(
+                                    left,
+                                    name.centreY(),
+                                    text,
+                                    LogSigns.STYLE,
+                                    Ink.TEXT,
+                                    signs.drawn().track().on());
+                    return name;
+                }
+            }
+        }
+        return line;
+    }
+}

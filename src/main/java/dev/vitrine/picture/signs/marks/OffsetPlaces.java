@@ -1,0 +1,59 @@
+package dev.vitrine.picture.signs.marks;
+
+import dev.vitrine.lesson.Spot;
+import dev.vitrine.picture.frames.geometry.RecordMeasures;
+import dev.vitrine.picture.logs.LogDrawing;
+import dev.vitrine.picture.logs.LogTrack;
+import dev.vitrine.picture.scene.StageAnswers;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.NumberFormats;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.TakenPlaces;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+
+/// Gives each offset that is an answer its place in the leader's log, also beyond the end of the
+/// log. `AnswerMarks` draws on these places.
+public final class OffsetPlaces {
+    private static final double PALE = 0.08;
+    private static final double RADIUS = 5;
+    private static final double EDGE = 2;
+
+    /// The value of such a place.
+    public record Of(Spot spot) implements DrawnElement.Value {}
+
+    private OffsetPlaces() {}
+
+    public static void draw(StageAnswers answers, LogDrawing drawn, TakenPlaces room) {
+        ReplicaView log = drawn.row().log();
+        LogTrack track = drawn.track();
+        DrawingBuilder drawing = track.drawing();
+        for (Spot spot : answers.in(log.id())) {
+            if (!track.window().shows(spot.offset())) {
+                continue;
+            }
+            Box cell = track.cell(spot.offset());
+            String number = NumberFormats.grouped(spot.offset());
+            double y = cell.bottom() + RecordMeasures.READ + RecordMeasures.OFFSETS / 2;
+            Box below = Box.around(cell.centreX(), y, cell.centreX(), y, 4);
+
+            if (spot.offset() >= drawn.row().end() && room.hasNoText(cell)) {
+                // Words about the log then look for another place.
+                Tint pale = Tint.mix(Ink.ACCENT, PALE, Ink.CARD);
+                drawing.add(new Shape.Plate(cell, RADIUS, pale, pale, EDGE, Shape.Dash.SOLID));
+            }
+            if (spot.offset() >= log.logEndOffset() && room.hasNoText(below)) {
+                drawing.labelCentred(
+                        cell.centreX(), y, number, TextStyle.MONO, Tint.of(Ink.MUTED), track.on());
+            }
+            String id = drawn.row().id("place-" + spot.offset());
+            drawing.add(
+                    new DrawnElement(id, DrawnElement.Role.SIGN, number, "", "", cell)
+                            .with(new Of(spot)));
+        }
+    }
+}

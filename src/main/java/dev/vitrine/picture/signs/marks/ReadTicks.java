@@ -1,0 +1,153 @@
+package dev.vitrine.picture.signs.marks;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.picture.logs.Cell;
+import dev.vitrine.picture.scene.CellRun;
+import dev.vitrine.picture.scene.Reader;
+import dev.vitrine.picture.scene.Readings;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.picture.shapes.TakenPlaces;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.workload.ledger.GroupPosition.Read;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+
+/// Draws a tick at each record that a group has read once. If several members have read in the row,
+/// the stretch of each has one tick and the member's name.
+record ReadTicks(SignLines lines, Box line, Readings readings) {
+    private static final double PLACE = 16;
+    private static final double TICK = 11;
+    private static final double PADDING = 4;
+
+    /// Asks the other signs to keep away.
+    void want() {
+        boolean isShared = readings.isShared();
+        for (CellRun<String> run : runs()) {
+            if (isShared) {
+                lines.want(lines.at(line, run.from(), run.to()));
+            }
+            for (long offset = run.from(); offset < run.to(); offset++) {
+                lines.want(place(offset));
+            }
+        }
+    }
+
+    /// Whether another sign has the place of the last tick. The others would say that the group has
+    /// read less.
+    boolean wouldEndEarly() {
+        List<CellRun<String>> runs = runs();
+        return !runs.isEmpty()
+                && !readings.isShared()
+                && !lines.taken().isFree(place(runs.getLast().to() - 1));
+    }
+
+    void draw() {
+        boolean isShared = readings.isShared();
+        // Beside ticks without a name, a name without a tick would look like another thing.
+        boolean allFit = runs().stream().allMatch(run -> fits(run, PADDING));
+        double around = allFit ? PADDING : PLACE + 2 * PADDING;
+        for (CellRun<String> run : runs()) {
+            if (!isShared || !fits(run, around) || !named(run)) {
+                ticks(run);
+            }
+        }
+    }
+
+    private List<CellRun<String>> runs() {
+        return CellRun.of(readings.cells(), this::onlyReader);
+    }
+
+    private @Nullable String onlyReader(Cell cell) {
+        List<Read> reads = readings.of(cell);
+        return reads.size() == 1 ? reads.getFirst().consumer() : null;
+    }
+
+    private Box place(long offset) {
+        return SignLines.in(line, lines.track().cell(offset).centreX() - PLACE / 2, PLACE);
+    }
+
+    private void ticks(CellRun<String> run) {
+        for (long offset = run.from(); offset < run.to(); offset++) {
+            Box box = place(offset);
+            if (lines.take(box)) {
+                tick(box.centreX());
+                describe(box, new CellRun<>(run.value(), offset, offset + 1));
+            }
+        }
+    }
+
+    /// Leaves room for the line that stands between two members.
+    private Box stretch(CellRun<String> run) {
+        Box cells = lines.at(line, run.from(), run.to());
+        return SignLines.in(
+                line, cells.x() + TakenPlaces.APART, cells.width() - 2 * TakenPlaces.APART);
+    }
+
+    private boolean fits(CellRun<String> run, double around) {
+        double letters = lines.drawing().width(lines.nameOf(run.value()), TextStyle.STRONG);
+        return letters + around <= stretch(run).width();
+    }
+
+    /// @return false if another sign has the place
+    private boolean named(CellRun<String> run) {
+        DrawingBuilder drawing = lines.drawing();
+        Box box = stretch(run);
+        String name = lines.nameOf(run.value());
+        double letters = drawing.width(name, TextStyle.STRONG);
+        if (!lines.take(box)) {
+            return false;
+        }
+        Reader reader = readings.reader();
+        Tint on = lines.track().on();
+        Tint edge = Tint.of(reader.ink());
+        drawing.add(new Shape.Plate(box, box.height() / 2, null, edge, 1, Shape.Dash.SOLID));
+        double lead = letters + PLACE + 2 * PADDING <= box.width() ? PLACE : 0;
+        double x = box.centreX() - (lead + letters) / 2;
+        if (lead > 0) {
+            tick(x + TICK / 2);
+        }
+        drawing.label(x + lead, box.centreY(), name, TextStyle.STRONG, reader.textInk(), on);
+        describe(box, run);
+        return true;
+    }
+
+    private void tick(double x) {
+        double half = TICK / 2;
+        double y = line.centreY();
+        lines.drawing()
+                .add(
+                        new Shape.Path(
+                                List.of(x - half, x - half / 4, x + half),
+                                List.of(y, y + half * 0.7, y - half * 0.7),
+                                2.2,
+                                Tint.of(readings.reader().textInk()),
+                                Shape.Dash.SOLID));
+    }
+
+    private void describe(Box box, CellRun<String> run) {
+        Reader reader = readings.reader();
+        String group = reader.group().name();
+        SignMeaning meaning =
+                SignMeaning.of(
+                        Sign.READ,
+                        reader.textInk(),
+                        new Subject.OfGroup(group),
+                        new Subject.OfClient(run.value()),
+                        lines.replica());
+        lines.describe(
+                lines.log().row().id("read-" + group) + "-" + run.from(),
+                say("read"),
+                say("Read by %s", lines.nameOf(run.value())),
+                box,
+                meaning.at(run.from(), run.to()));
+    }
+}

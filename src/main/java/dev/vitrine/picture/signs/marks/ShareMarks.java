@@ -1,0 +1,249 @@
+package dev.vitrine.picture.signs.marks;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.event.DeliveryState;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.picture.logs.Cell;
+import dev.vitrine.picture.logs.RecordState;
+import dev.vitrine.picture.scene.CellRun;
+import dev.vitrine.picture.scene.ClientColours;
+import dev.vitrine.picture.scene.ReaderRoom;
+import dev.vitrine.picture.scene.ShareState;
+import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.picture.words.TransactionPart;
+import dev.vitrine.projection.snapshot.ShareSpan;
+import dev.vitrine.projection.snapshot.SharedPartition;
+import dev.vitrine.projection.snapshot.Snapshot.GroupView;
+import dev.vitrine.projection.snapshot.Subject;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Writes below the records what a share group has done with them.
+///
+/// ```text
+/// share group kitchen ─────────────────
+/// (locked)     (done)       (free)
+///  Cook1        Cook2
+///  delivery 2   delivery 1   delivery 1
+/// ```
+///
+/// On a tight stage one pill has the holder or the state, and a count above 1.
+record ShareMarks(SignLines lines, StageContent content, GroupView group) {
+
+    private static final double AIR = 6;
+
+    /// @param first the number of the group's first line
+    void draw(int first, List<Cell> cells) {
+        SharedPartition partition = group.shares().of(lines.log().row().log().id());
+        boolean isWhole = content.readerRoom().linesOf(group) == ReaderRoom.SHARE_LINES;
+        if (isWhole) {
+            caption(lines.below(first));
+        }
+        for (CellRun<ShareSpan> run : CellRun.of(cells, cell -> partition.at(cell.offset()))) {
+            if (run.value().hasRecords() && isWhole) {
+                whole(first + 1, run);
+            } else if (run.value().hasRecords()) {
+                brief(first, run);
+            }
+        }
+        if (isWhole) {
+            cells.stream()
+                    .filter(cell -> isNew(cell, partition))
+                    .forEach(cell -> free(first + 1, cell));
+        }
+        if (isWhole && content.options().explains(Term.DELIVERY_COUNT)) {
+            cells.reversed().stream()
+                    .filter(cell -> partition.at(cell.offset()) != null)
+                    .findFirst()
+                    .ifPresent(last ->
+                            nameCounts(lines.below(first + ReaderRoom.SHARE_LINES - 1), last));
+        }
+    }
+
+    /// Whether a member can get the record, and none has had it. For a record of a transaction that
+    /// depends on a setting of the group, so it gets no word.
+    private static boolean isNew(Cell cell, SharedPartition partition) {
+        return cell.state() == RecordState.COMMITTED
+                && cell.part() == TransactionPart.NONE
+                && partition.startOffset() >= 0
+                && cell.offset() >= partition.startOffset()
+                && (partition.spans().isEmpty()
+                        || cell.offset() >= partition.spans().getLast().to());
+    }
+
+    private void free(int line, Cell cell) {
+        Box box = lines.at(lines.below(line), cell.offset(), cell.offset() + 1);
+        String word = say("free");
+        if (drawing().width(word, TextStyle.SMALL_STRONG) <= box.width() && lines.take(box)) {
+            write(box, Ink.MUTED, lines.track().on(), word);
+        }
+    }
+
+    private void caption(Box line) {
+        Box cells = lines.track().box();
+        Box box = SignLines.in(line, cells.x(), cells.width());
+        if (lines.take(box)) {
+            Ink ink = ClientColours.ink(group);
+            String text =
+                    drawing()
+                            .fit(
+                                    say("share group %s", lines.nameOf(group.name())),
+                                    box.width() - AIR,
+                                    TextStyle.STRONG);
+            double end =
+                    drawing()
+                            .label(
+                                    box.x(),
+                                    box.centreY(),
+                                    text,
+                                    TextStyle.STRONG,
+                                    ink,
+                                    lines.track().on());
+            double y = Math.round(box.centreY());
+            drawing()
+                    .add(
+                            new Shape.Line(
+                                    end + AIR, y, box.right(), y, 1, Tint.mix(ink, 0.4, Ink.CARD)));
+        }
+    }
+
+    /// Says after the last count what the numbers are, if the cells are too narrow for that.
+    private void nameCounts(Box line, Cell last) {
+        Box cell = lines.track().cell(last.offset());
+        String word = "← " + say("deliveries");
+        Box box =
+                SignLines.in(line, cell.right() + AIR / 2, drawing().width(word, TextStyle.STRONG));
+        if (!hasWideCells() && lines.take(box)) {
+            drawing()
+                    .label(
+                            box.x(),
+                            box.centreY(),
+                            word,
+                            TextStyle.STRONG,
+                            Ink.MUTED,
+                            lines.track().on());
+        }
+    }
+
+    private boolean hasWideCells() {
+        return drawing().width(say("delivery %s", 0), TextStyle.STRONG)
+                <= lines.track().window().cellWidth();
+    }
+
+    private void whole(int line, CellRun<ShareSpan> run) {
+        ShareSpan span = run.value();
+        Box top = at(line, run);
+        Box count = at(line + 2, run);
+        if (!lines.take(top.union(count))) {
+            return;
+        }
+        pill(top, span, say(span.word()));
+        write(
+                at(line + 1, run),
+                state(span).ink(),
+                lines.track().on(),
+                state(span).byWhom(content.options().names()));
+        describe(state(span).sign(), state(span).ink(), top.union(at(line + 1, run)), run);
+        if (content.options().explains(Term.DELIVERY_COUNT)) {
+            Ink ink = span.deliveries() > 1 ? Ink.WARNING_TEXT : Ink.MUTED;
+            write(
+                    count,
+                    ink,
+                    lines.track().on(),
+                    hasWideCells()
+                            ? say("delivery %s", span.deliveries())
+                            : span.deliveries() + "×");
+            describe(Sign.DELIVERIES, ink, count, run);
+        }
+    }
+
+    private void brief(int line, CellRun<ShareSpan> run) {
+        ShareSpan span = run.value();
+        Box box = at(line, run);
+        if (lines.take(box)) {
+            String word = span.isLocked() ? lines.nameOf(span.client()) : say(span.word());
+            String count = span.deliveries() + "×";
+            if (span.deliveries() > 1) {
+                pill(box, span, word + " " + count, count);
+            } else {
+                pill(box, span, word);
+            }
+            describe(state(span).sign(), state(span).ink(), box, run);
+            if (span.deliveries() > 1) {
+                describe(Sign.DELIVERIES, state(span).ink(), box, run);
+            }
+        }
+    }
+
+    private Box at(int line, CellRun<ShareSpan> run) {
+        return lines.at(lines.below(line), run.from(), run.to());
+    }
+
+    private void pill(Box box, ShareSpan span, String... forms) {
+        Ink ink = state(span).ink();
+        boolean isFilled = span.isLocked() || span.state() == DeliveryState.ARCHIVED;
+        Tint fill = Tint.of(isFilled ? ink : Ink.CARD);
+        Shape.Dash dash =
+                span.state() == DeliveryState.AVAILABLE ? Shape.Dash.DASHED : Shape.Dash.SOLID;
+        drawing().add(new Shape.Plate(box, box.height() / 2, fill, Tint.of(ink), 1, dash));
+        write(box.inset(1), isFilled ? Ink.CARD : ink, fill, forms);
+    }
+
+    /// Writes the first form that fits, or else a part of the last.
+    private void write(Box box, Ink ink, Tint on, String... forms) {
+        TextStyle small = TextStyle.SMALL_STRONG;
+        String text =
+                Stream.of(forms)
+                        .filter(each -> drawing().width(each, small) <= box.width())
+                        .findFirst()
+                        .orElseGet(() ->
+                                drawing().fitName(forms[forms.length - 1], box.width(), small));
+        TextStyle style =
+                drawing().width(text, TextStyle.STRONG) + AIR <= box.width()
+                        ? TextStyle.STRONG
+                        : small;
+        if (!text.isEmpty()) {
+            drawing().labelCentred(box.centreX(), box.centreY(), text, style, Tint.of(ink), on);
+        }
+    }
+
+    private ShareState state(ShareSpan span) {
+        return new ShareState(group, span);
+    }
+
+    private void describe(Sign sign, Ink ink, Box box, CellRun<ShareSpan> run) {
+        ShareSpan span = run.value();
+        String count = say("delivery %s", span.deliveries());
+        SignMeaning meaning =
+                SignMeaning.of(
+                        sign,
+                        ink,
+                        new Subject.OfGroup(group.name()),
+                        new Subject.OfClient(span.client()),
+                        lines.replica());
+        lines.describe(
+                lines.log().row().id(sign.word() + "-" + group.name()) + "-" + run.from(),
+                sign == Sign.DELIVERIES ? count : say(span.message()),
+                say("share group %s", lines.nameOf(group.name()))
+                        + "\n"
+                        + say(span.message())
+                        + "\n"
+                        + count,
+                box,
+                meaning.at(run.from(), run.to()));
+    }
+
+    private DrawingBuilder drawing() {
+        return lines.drawing();
+    }
+}

@@ -1,0 +1,117 @@
+package dev.vitrine.picture.signs.marks;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.picture.logs.OffsetWindow;
+import dev.vitrine.picture.scene.RecordNoun;
+import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageOptions;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.NumberFormats;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.projection.snapshot.Snapshot.TopicView;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Draws `retention.bytes` as a ruler below the newest records that fit into it. Records before it
+/// are still there because Kafka deletes only whole segments. A step that refers to other things
+/// has no ruler.
+record SizeRuler(SignLines lines, StageContent content) {
+    private static final double WIDTH = 2;
+    private static final double END = 6;
+
+    /// @return false if it should be drawn, and the line has no room
+    boolean draw(Box line) {
+        ReplicaView log = lines.log().row().log();
+        TopicView topic = content.snapshot().topic(log.id().topic());
+        SignMeaning meaning = SignMeaning.of(Sign.SIZE_LIMIT, Ink.WARNING_TEXT, lines.replica());
+        StageOptions options = content.options();
+        if (topic == null
+                || !(options.references().isEmpty() || options.refersTo(meaning))
+                || !options.explains(Term.RETENTION)
+                || !topic.configs().getOrDefault("cleanup.policy", "delete").equals("delete")) {
+            return true;
+        }
+        long size = recordBytes(topic.name());
+        long records = size == 0 ? 0 : topic.limit("retention.bytes") / size;
+        long from = Math.max(log.logStartOffset(), log.logEndOffset() - records);
+        OffsetWindow window = lines.track().window();
+        if (records == 0 || !window.shows(from) || from + records > window.to()) {
+            return true;
+        }
+        Box span = lines.at(line, from, from + records);
+        String noun = RecordNoun.of(topic.name(), records);
+        String number = NumberFormats.grouped(records);
+        DrawingBuilder drawing = lines.drawing();
+        String text =
+                Stream.of(
+                                say("size limit: %s %s", number, noun),
+                                say("size limit: %s", number),
+                                say("limit: %s", number))
+                        .filter(each -> drawing.pillWidth(each) <= span.width())
+                        .findFirst()
+                        .orElse(say("limit: %s", number));
+        Box whole =
+                span.union(
+                        SignLines.in(
+                                span,
+                                span.centreX() - drawing.pillWidth(text) / 2,
+                                drawing.pillWidth(text)));
+        if (!lines.take(whole)) {
+            return false;
+        }
+        Ink ink = meaning.ink();
+        double y = span.centreY();
+        drawing.add(new Shape.Line(span.x(), y, span.right(), y, WIDTH, Tint.of(ink)));
+        for (double x : List.of(span.x(), span.right())) {
+            drawing.add(new Shape.Line(x, y - END, x, y + END, WIDTH, Tint.of(ink)));
+        }
+        drawing.pill(span.centreX(), y, text, ink, true);
+        drawing.sign(
+                lines.log().row().id("size-limit"), text, span, meaning.at(from, from + records));
+        beyond(line, from);
+        return true;
+    }
+
+    /// Says why the records between the start of their segment and the ruler are still there.
+    private void beyond(Box line, long ruler) {
+        List<Long> bases = lines.log().row().log().segments();
+        long base = bases.stream().filter(at -> at <= ruler).reduce(ruler, (_, next) -> next);
+        if (base == ruler || !lines.track().window().shows(base)) {
+            return;
+        }
+        String text = say("a segment goes only as a whole");
+        double width = lines.drawing().width(text, TextStyle.STRONG);
+        Box box = SignLines.in(line, lines.track().cell(ruler).x() - 2 * END - width, width);
+        if (content.options().explains(Term.SEGMENT) && lines.take(box)) {
+            Tint on = lines.track().on();
+            lines.drawing().label(box.x(), box.centreY(), text, TextStyle.STRONG, Ink.TEXT, on);
+        }
+    }
+
+    /// The size that all producers of a topic give their records; 0 if there is none.
+    private long recordBytes(String topic) {
+        List<Long> sizes =
+                content.snapshot().clients().stream()
+                        .filter(client -> client.produces() && client.topics().contains(topic))
+                        .map(client -> number(client.settings().get("bytes")))
+                        .distinct()
+                        .toList();
+        return sizes.size() == 1 ? sizes.getFirst() : 0;
+    }
+
+    private static long number(@Nullable String text) {
+        return text != null && text.matches("\\d{1,18}") ? Long.parseLong(text) : 0;
+    }
+}

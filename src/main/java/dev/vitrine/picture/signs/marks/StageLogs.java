@@ -1,0 +1,336 @@
+package dev.vitrine.picture.signs.marks;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.picture.frames.geometry.LogScroll;
+import dev.vitrine.picture.frames.geometry.RecordMeasures;
+import dev.vitrine.picture.logs.DeletedPlaces;
+import dev.vitrine.picture.logs.Detail;
+import dev.vitrine.picture.logs.EmptyPlaces;
+import dev.vitrine.picture.logs.LogDrawing;
+import dev.vitrine.picture.logs.LogElements;
+import dev.vitrine.picture.logs.LogLabels;
+import dev.vitrine.picture.logs.LogMark;
+import dev.vitrine.picture.logs.LogRow;
+import dev.vitrine.picture.logs.LogTrack;
+import dev.vitrine.picture.logs.OffsetWindow;
+import dev.vitrine.picture.logs.OutOfDateWords;
+import dev.vitrine.picture.logs.ReplicaRole;
+import dev.vitrine.picture.logs.SegmentBoxes;
+import dev.vitrine.picture.logs.Signs;
+import dev.vitrine.picture.logs.Truncation;
+import dev.vitrine.picture.scene.NamedElements;
+import dev.vitrine.picture.scene.Reader;
+import dev.vitrine.picture.scene.RecordContents;
+import dev.vitrine.picture.scene.Replication;
+import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageOptions;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.NumberFormats;
+import dev.vitrine.picture.shapes.Palette;
+import dev.vitrine.picture.shapes.RecordHighlight;
+import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.projection.snapshot.Snapshot.Ghost;
+import dev.vitrine.projection.snapshot.Snapshot.NodeView;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Snapshot.Range;
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.projection.snapshot.Snapshot.TopicView;
+import dev.vitrine.projection.snapshot.Subject;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// Puts a replica's log on a broker's card, at any zoom level: it chooses the offsets, and what the
+/// lesson has explained, and leaves the look to [LogDrawing].
+///
+/// @param wanted records that the user asked to see
+public record StageLogs(
+        DrawingBuilder drawing,
+        Palette palette,
+        StageContent content,
+        RecordContents contents,
+        RecordHighlight wanted) {
+    /// The columns that stay free before named cells, for the number of older records.
+    private static final int NOTE_COLUMNS = 2;
+
+    /// Where a row has room for its log.
+    ///
+    /// @param pitch from one cell to the next
+    /// @param on the background
+    /// @param segments the top and the bottom of the segments' boxes; null for none
+    /// @param hasLinesBelow whether offsets and epochs have room below named cells
+    public record Room(
+            Box box,
+            double pitch,
+            int columns,
+            Tint on,
+            @Nullable Box segments,
+            boolean hasLinesBelow) {
+        public Room(Box box, double pitch, int columns, Tint on, @Nullable Box segments) {
+            this(box, pitch, columns, on, segments, true);
+        }
+
+        /// For a row of one line.
+        public Room(Box box, double pitch, int columns, Tint on) {
+            this(box, pitch, columns, on, null, false);
+        }
+    }
+
+    public LogDrawing draw(
+            NodeView node, PartitionView partition, ReplicaView log, Room room, Signs signs) {
+        boolean isNamed = Detail.of(room.pitch) == Detail.NAMED;
+        long first = RecordMeasures.first(partition, room.columns);
+        boolean showsAll =
+                isNamed
+                        && Truncation.reach(partition, content.nowMs(), room.hasLinesBelow) - first
+                                <= room.columns;
+        int free = isNamed && !showsAll ? Math.min(NOTE_COLUMNS, room.columns - 1) : 0;
+        LogScroll scroll = new LogScroll(partition, room.columns - free);
+        first = showsAll ? first : scroll.first(content.nowMs());
+        long faded = isNamed ? 0 : OffsetWindow.FADED_COLUMNS;
+        long behind = LogScroll.end(partition) - log.logEndOffset();
+        boolean isLeftBehind =
+                behind > 0 && log.logStartOffset() < first && log.logEndOffset() <= first + faded;
+        first = isLeftBehind ? scroll.lastPage(log) : first;
+
+        long high = log.highWatermark();
+        OffsetWindow window =
+                new OffsetWindow(
+                        room.box.x() + free * room.pitch,
+                        room.pitch,
+                        first,
+                        scroll.columns(),
+                        !isNamed && showsHighWatermark(node) && high > first ? high : LogRow.NEVER);
+        Box boxes = log.segments().isEmpty() ? null : room.segments;
+        window = boxes == null ? window : window.brokenAt(log.segments());
+        LogRow row = row(node, partition, log, window, room.hasLinesBelow);
+        LogTrack track = new LogTrack(drawing, palette, room.box, window, room.on, signs);
+        LogDrawing drawn = new LogDrawing(row, track);
+        if (isNamed) {
+            belowNamedCells(partition, drawn, boxes);
+        }
+        drawn.draw(wanted);
+
+        LogLabels labels = new LogLabels(row, track);
+        if (isNamed) {
+            new DeletedPlaces(row, track).draw(reasonForDeletion(partition));
+            new OutOfDateWords(row, track).draw();
+            if (!content.options().isLesson()
+                    && LogScroll.end(partition) == 0
+                    && row.truncations().isEmpty()) {
+                var _ = labels.note(say("no records"), TextStyle.BODY, Ink.MUTED);
+            }
+            if (room.hasLinesBelow) {
+                labelNamedCells(labels, room.box);
+                offsetsSign(drawn);
+            }
+            new LogElements(drawn).add(content.isExplored());
+        } else {
+            labelSmallCells(labels);
+            if (content.isExplored() && window.detail() == Detail.SQUARE) {
+                new LogElements(drawn).addLinks();
+            }
+        }
+        if (isLeftBehind
+                && (!content.showsSigns()
+                        || new Replication(content, partition).missing(log).size() == 0)) {
+            behind(labels, drawn, behind);
+        }
+        if (window.detail() == Detail.SQUARE
+                && partition.isOffline()
+                && node.isUp()
+                && log.lost().isEmpty()
+                && labels.note(say(Signs.NO_LEADER), TextStyle.SMALL_STRONG, Ink.DANGER_TEXT)
+                        != null) {
+            signs.add(Signs.NO_LEADER);
+        }
+        return drawn;
+    }
+
+    /// Draws the segments, and the empty places where no words follow the last record.
+    private void belowNamedCells(PartitionView partition, LogDrawing drawn, @Nullable Box boxes) {
+        long to = drawn.track().window().to();
+        if (boxes != null) {
+            boolean isCompacted =
+                    isCompacted(content, partition) && content.options().explains(Term.COMPACTION);
+            SegmentBoxes segments =
+                    new SegmentBoxes(
+                            drawn.row(), drawn.track(), boxes.y(), boxes.bottom(), isCompacted);
+            segments.draw();
+            to = segments.end();
+        }
+        boolean isAlone = partition.logs().size() == 1 && drawn.row().marks().isEmpty();
+        // In free play, the legend gives a dotted cell another meaning.
+        if (content.options().isLesson()
+                && drawn.row().truncations().isEmpty()
+                && (isAlone || LogScroll.end(partition) == 0)) {
+            new EmptyPlaces(drawn.row(), drawn.track()).draw(to);
+        }
+    }
+
+    /// Why a lesson's log has deleted records; empty if that is not explained, or not certain.
+    private String reasonForDeletion(PartitionView partition) {
+        StageOptions options = content.options();
+        TopicView topic = content.snapshot().topic(partition.id().topic());
+        if (topic == null || !options.isLesson()) {
+            return "";
+        }
+        return switch (topic.configs().getOrDefault("cleanup.policy", "delete")) {
+            case "compact" -> options.explains(Term.COMPACTION) ? say("by compaction") : "";
+            case "delete" -> options.explains(Term.RETENTION) ? byRetention(partition) : "";
+            default -> "";
+        };
+    }
+
+    private String byRetention(PartitionView partition) {
+        ReplicaView log = partition.log(partition.leader());
+        boolean isEmpty = log != null && log.logStartOffset() == log.logEndOffset();
+        return isEmpty && content.options().explains(Term.SEGMENT)
+                ? say("every segment, even the active one")
+                : say("the oldest, by retention");
+    }
+
+    public static boolean isCompacted(StageContent content, PartitionView partition) {
+        return content.topics().stream()
+                .filter(topic -> topic.name().equals(partition.id().topic()))
+                .anyMatch(topic ->
+                        topic.configs().getOrDefault("cleanup.policy", "").contains("compact"));
+    }
+
+    private LogRow row(
+            NodeView node,
+            PartitionView partition,
+            ReplicaView log,
+            OffsetWindow window,
+            boolean hasLinesBelow) {
+        // Only a record says to which transaction it belongs.
+        boolean needsRecords =
+                window.detail() == Detail.NAMED
+                        || (window.detail() == Detail.SQUARE && !log.transactions().isEmpty());
+        if (needsRecords) {
+            contents.want(partition, log, node.isUp(), window.from(), window.to());
+        }
+        List<LogMark> marks = new ArrayList<>();
+        if (showsHighWatermark(node)) {
+            marks.add(LogMark.HIGH_WATERMARK);
+        }
+        if (node.isUp() && needsRecords && Reader.isHeldBack(log)) {
+            marks.add(LogMark.LAST_STABLE_OFFSET);
+        }
+        boolean byEpoch =
+                window.detail() == Detail.NAMED
+                        && content.coloursEpochs()
+                        && partition.replicas().size() > 1;
+        return new LogRow(
+                log,
+                ReplicaRole.of(node, partition),
+                committedTo(content, node, partition, log, window),
+                LogRow.NEVER,
+                byEpoch ? LogRow.BY_EPOCH : content.hue(partition.id()),
+                truncation(partition, log, window, hasLinesBelow),
+                marks,
+                needsRecords ? contents : null,
+                isCompacted(content, partition));
+    }
+
+    /// The high watermark of a stopped broker is out of date, so the leader's log decides.
+    public static long committedTo(
+            StageContent content,
+            NodeView node,
+            PartitionView partition,
+            ReplicaView log,
+            OffsetWindow window) {
+        if (!content.options().explains(Term.REPLICA)) {
+            return LogRow.NEVER;
+        }
+        if (node.isUp()) {
+            return log.highWatermark();
+        }
+        return window.detail() == Detail.NAMED
+                ? new Replication(content, partition).notCopiedFrom(log)
+                : LogRow.NEVER;
+    }
+
+    private boolean showsHighWatermark(NodeView node) {
+        return node.isUp() && content.options().explains(Term.HIGH_WATERMARK);
+    }
+
+    /// A row has room for one: that with the lost records that the user asked to see, or else the
+    /// newest.
+    private List<Truncation> truncation(
+            PartitionView partition, ReplicaView log, OffsetWindow window, boolean hasLinesBelow) {
+        List<Range> asked = wanted.lost() ? wanted.of(log.id()) : List.of();
+        for (Ghost ghost : log.ghosts().reversed()) {
+            if (ghost.lost().stream().anyMatch(lost -> asked.stream().anyMatch(lost::overlaps))) {
+                return List.of(Truncation.afterTheEnd(ghost, log));
+            }
+        }
+        Truncation newest = Truncation.newest(partition, log, content.nowMs());
+        if (newest == null) {
+            return List.of();
+        }
+        // Below a follower's offsets the line of the readers is free.
+        boolean fitsBelow =
+                hasLinesBelow
+                        && window.detail() == Detail.NAMED
+                        && partition.leader() != log.node();
+        Ghost ghost = newest.ghost();
+        boolean isReplaced = ghost.range().from() < log.logEndOffset();
+        return List.of(fitsBelow && isReplaced ? Truncation.belowItsOffsets(ghost) : newest);
+    }
+
+    private void labelNamedCells(LogLabels labels, Box cells) {
+        double top = cells.bottom() + RecordMeasures.READ;
+        if (content.options().explains(Term.OFFSET)) {
+            labels.offsets(top + RecordMeasures.OFFSETS / 2);
+        }
+    }
+
+    /// The numbers below the cells are an element only while a text refers to them.
+    private void offsetsSign(LogDrawing drawn) {
+        ReplicaView log = drawn.row().log();
+        Subject replica = new Subject.OfReplica(log.id().topic(), log.id().partition(), log.node());
+        SignMeaning meaning = SignMeaning.of(Sign.OFFSETS, Ink.ACCENT, replica);
+        OffsetWindow window = drawn.track().window();
+        long end = Math.min(window.to(), log.logEndOffset());
+        StageOptions options = content.options();
+        if (end > window.from() && options.explains(Term.OFFSET) && options.refersTo(meaning)) {
+            Box cells = drawn.track().cell(window.from()).union(drawn.track().cell(end - 1));
+            double centreY = cells.bottom() + RecordMeasures.READ + RecordMeasures.OFFSETS / 2;
+            double side = NamedElements.SIDE_MIN;
+            Box box = new Box(cells.x(), centreY - side / 2, cells.width(), side);
+            drawing.sign(drawn.row().id("offsets"), "", box, meaning);
+        }
+    }
+
+    private void labelSmallCells(LogLabels labels) {
+        if (content.options().explains(Term.LEADER_EPOCH)) {
+            labels.epochStarts();
+        }
+        if (!content.options().isLesson()) {
+            labels.highWatermark();
+        }
+        labels.dropped();
+    }
+
+    private void behind(LogLabels labels, LogDrawing drawn, long records) {
+        String text = say("%s behind", NumberFormats.grouped(records));
+        Box box = labels.note(text, TextStyle.SMALL, labels.quiet());
+        if (box != null) {
+            drawn.track().signs().add(text);
+            if (drawn.track().window().detail() == Detail.NAMED) {
+                new LogElements(drawn)
+                        .add("behind", text, say("%s the longest replica", text), box);
+            }
+        }
+    }
+}

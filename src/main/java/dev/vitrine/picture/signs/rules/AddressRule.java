@@ -1,0 +1,81 @@
+package dev.vitrine.picture.signs.rules;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.picture.scene.Addresses;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.picture.signs.Note;
+import dev.vitrine.picture.signs.Note.Look;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Snapshot.NodeView;
+import dev.vitrine.projection.snapshot.Subject;
+
+import java.util.Optional;
+
+/// Which address a broker has and advertises, and whose bootstrap server it is.
+final class AddressRule implements SignRule {
+    @Override
+    public void ofBroker(NodeView broker, Notes notes) {
+        Subject subject = new Subject.OfNode(broker.id());
+        String id = "advertised-" + broker.id();
+        if (notes.explains(Term.ADVERTISED_ADDRESS) && !broker.isAdvertised()) {
+            String exact =
+                    notes.explains(Term.PORT)
+                            ? say("tells clients a wrong address, port %s", broker.advertisedPort())
+                            : say("listens at its own address, but tells clients a wrong address");
+            SignMeaning wrong = SignMeaning.of(Sign.ADVERTISED_ADDRESS, Ink.DANGER_TEXT, subject);
+            notes.add(
+                    Note.of(
+                            id,
+                            Look.FILLED_PILL,
+                            wrong,
+                            exact,
+                            say("tells clients a wrong address"),
+                            say("wrong address")));
+        } else if (notes.explains(Term.ADVERTISED_ADDRESS) && broker.isUp()) {
+            SignMeaning right = SignMeaning.of(Sign.ADVERTISED_ADDRESS, Ink.GOOD_TEXT, subject);
+            notes.addIfNamed(
+                    Note.of(id, Look.FILLED_PILL, right, say("tells clients its right address")));
+        }
+        for (ClientView client : notes.content().left()) {
+            Addresses addresses = new Addresses(notes.content(), client);
+            if (addresses.bootstrap().equals(Optional.of(broker))) {
+                String brief = say("bootstrap server of %s", notes.content().nameOf(client.name()));
+                String whole =
+                        addresses.leaders().isEmpty()
+                                ? brief
+                                : say(
+                                        broker.isUp()
+                                                ? "bootstrap server: told %s the addresses"
+                                                : "bootstrap server: %s needed it only at the"
+                                                        + " start",
+                                        notes.content().nameOf(client.name()));
+                SignMeaning meaning =
+                        SignMeaning.of(
+                                Sign.BOOTSTRAP_SERVER,
+                                Ink.ACCENT,
+                                new Subject.OfClient(client.name()),
+                                subject);
+                notes.add(
+                        Note.of(
+                                "bootstrap-" + client.name(),
+                                Look.PILL,
+                                meaning,
+                                whole,
+                                brief,
+                                say("bootstrap server")));
+            }
+        }
+        if (broker.brokerPort() > 0) {
+            notes.addIfNamed(
+                    Note.of(
+                            "listens-" + broker.id(),
+                            Look.PILL,
+                            SignMeaning.of(Sign.PORT, Ink.ACCENT, subject),
+                            say("port %s", broker.brokerPort())));
+        }
+    }
+}

@@ -1,0 +1,205 @@
+package dev.vitrine.picture.signs.rules;
+
+import static dev.vitrine.picture.shapes.NumberFormats.grouped;
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.picture.logs.RecordText;
+import dev.vitrine.picture.logs.StoredBatch;
+import dev.vitrine.picture.scene.BatchSigns;
+import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.picture.signs.Note;
+import dev.vitrine.picture.signs.Note.Look;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Snapshot.Range;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.run.RecordRow;
+import dev.vitrine.workload.BatchSettings;
+import dev.vitrine.workload.ledger.RecordId;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// A bracket at each stored batch that a text refers to. Once idempotence is explained it has the
+/// sequence numbers, and a note says what they did to a repeat. Where batches are the subject, each
+/// has a bracket with the number of its records.
+final class BatchRule implements SignRule {
+    @Override
+    public void ofReplica(ShownReplica replica, Notes notes) {
+        BatchSigns signs = new BatchSigns(notes.content());
+        boolean areTheSubject = signs.areTheSubject();
+        // The bars of the sizes have the line.
+        if (areTheSubject ? signs.showsBytes() : !notes.content().names(Sign.BATCH)) {
+            return;
+        }
+        for (StoredBatch stored : StoredBatch.of(replica.cells())) {
+            Batch batch = new Batch(replica, stored, notes.content());
+            if (areTheSubject) {
+                notes.add(batch.counted());
+            } else if (batch.isNamed()) {
+                notes.add(batch.numbered());
+                if (stored.to() == replica.partition().logEnd()
+                        && notes.explains(Term.IDEMPOTENCE)) {
+                    batch.repeat().ifPresent(notes::add);
+                }
+            }
+        }
+    }
+
+    private record Batch(ShownReplica replica, StoredBatch stored, StageContent content) {
+        private RecordRow record(long offset) {
+            return replica.cells().stream()
+                    .filter(cell -> cell.offset() == offset)
+                    .map(cell -> Objects.requireNonNull(cell.record()))
+                    .findFirst()
+                    .orElseThrow();
+        }
+
+        private @Nullable ClientView producer() {
+            RecordId id = record(stored.from()).id();
+            return id == null ? null : content.snapshot().client(id.producer());
+        }
+
+        private SignMeaning meaning(Ink ink) {
+            List<Subject> about = new ArrayList<>(List.of(replica.subject()));
+            Stream.ofNullable(producer()).forEach(it -> about.add(new Subject.OfClient(it.name())));
+            return new SignMeaning(Sign.BATCH, about, null, ink).at(stored.from(), stored.to());
+        }
+
+        boolean isNamed() {
+            return content.options().refersTo(meaning(Ink.TEXT));
+        }
+
+        private Note bracket(String... forms) {
+            // The row may begin in the middle of the batch.
+            boolean beginsEarlier =
+                    stored.from() == replica.cells().getFirst().offset() && isPart();
+            return replica.note(
+                            "batch",
+                            meaning(Ink.hueText(content.hue(replica.id()))),
+                            Look.BRACKET,
+                            forms)
+                    .over(beginsEarlier ? stored.first() : stored.from(), stored.to());
+        }
+
+        private boolean isPart() {
+            return stored.records() > stored.to() - stored.from();
+        }
+
+        Note counted() {
+            if (isNamed() && wasFull()) {
+                return bracket(say("full batch: left at once"), say("full batch"), say("batch"));
+            }
+            String records = grouped(stored.records());
+            if (isPart()) {
+                return bracket(
+                        say("part of a batch of %s", records), say("batch of %s", records), "…");
+            }
+            return bracket(
+                    say("one batch of %s", records),
+                    say("batch of %s", records),
+                    say("batch"),
+                    records);
+        }
+
+        /// Whether a further record came, for which the batch had no room.
+        private boolean wasFull() {
+            ClientView producer = producer();
+            if (producer == null || stored.records() < 2 || stored.isCompressed()) {
+                return false;
+            }
+            boolean hasNext =
+                    stored.to() < replica.partition().logEnd()
+                            || producer.delivery().batching().lingeringRecords() > 0;
+            return hasNext
+                    && stored.plainBytes() + stored.size().recordBytes()
+                            > new BatchSettings(producer.settings()).size();
+        }
+
+        Note numbered() {
+            ClientView producer = producer();
+            if (!content.options().explains(Term.IDEMPOTENCE) || !isNumberingTheSubject()) {
+                boolean isOneOfSeveral =
+                        content.left().stream()
+                                        .filter(each ->
+                                                each.topics().contains(replica.id().topic()))
+                                        .count()
+                                > 1;
+                return bracket(
+                        producer != null && isOneOfSeveral
+                                ? say("batch from %s", content.nameOf(producer.name()))
+                                : say("one batch"),
+                        say("batch"));
+            }
+            String numbers = numbers();
+            return numbers.isEmpty()
+                    ? bracket(say("batch, no number"), say("no number"), "–")
+                    : bracket(say("batch no. %s", numbers), say("no. %s", numbers), numbers);
+        }
+
+        /// `4`, or `0–1`; empty for a batch without numbers.
+        private String numbers() {
+            int first = Objects.requireNonNull(record(stored.from()).place()).sequence();
+            int last = Objects.requireNonNull(record(stored.to() - 1).place()).sequence();
+            return first < 0
+                    ? ""
+                    : first == last ? grouped(first) : grouped(first) + "–" + grouped(last);
+        }
+
+        /// Numbers are the default. They tell something only beside a producer that has none.
+        private boolean isNumberingTheSubject() {
+            return content.snapshot().clients().stream()
+                    .anyMatch(each -> "off".equals(each.settings().get("idempotence")));
+        }
+
+        /// What became of the batch, if it came a second time.
+        Optional<Note> repeat() {
+            RecordRow first = record(stored.from());
+            List<RecordRow> same =
+                    replica.cells().stream()
+                            .filter(cell -> cell.offset() < stored.from())
+                            .flatMap(cell -> Stream.ofNullable(cell.record()))
+                            .filter(each -> RecordText.saySame(each, first))
+                            .toList();
+            boolean cameAgain =
+                    content.left().stream()
+                            .flatMap(each -> each.delivery().attempts().stream())
+                            .anyMatch(each ->
+                                    each.node() == replica.node()
+                                            && each.partitions().contains(replica.id())
+                                            && each.storedAt() == stored.first());
+            if (cameAgain) {
+                return after(
+                        Ink.GOOD_TEXT,
+                        say("no. %s came again: not stored again", numbers()),
+                        say("not stored again"));
+            } else if (numbers().isEmpty()) {
+                return first.id() != null
+                                && same.stream()
+                                        .anyMatch(each -> Objects.equals(each.id(), first.id()))
+                        ? after(Ink.WARNING_TEXT, say("no number: stored again"))
+                        : Optional.empty();
+            }
+            return !same.isEmpty() && isNumberingTheSubject()
+                    ? after(
+                            Ink.WARNING_TEXT,
+                            say("the program sent it again: new number, stored again"),
+                            say("new number: stored again"))
+                    : Optional.empty();
+        }
+
+        private Optional<Note> after(Ink ink, String... forms) {
+            return Optional.of(
+                    replica.note("batch-again", meaning(ink), Look.FILLED_PILL, forms)
+                            .after(new Range(stored.from(), stored.to())));
+        }
+    }
+}

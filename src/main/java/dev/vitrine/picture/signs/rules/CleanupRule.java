@@ -1,0 +1,122 @@
+package dev.vitrine.picture.signs.rules;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.picture.logs.Cell;
+import dev.vitrine.picture.logs.LogRow;
+import dev.vitrine.picture.logs.RecordState;
+import dev.vitrine.picture.scene.StageOptions;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.NumberFormats;
+import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.picture.signs.Note;
+import dev.vitrine.picture.signs.Note.Look;
+import dev.vitrine.picture.words.TransactionPart;
+import dev.vitrine.projection.snapshot.Snapshot.TopicView;
+import dev.vitrine.run.RecordRow;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+
+/// What retention and compaction keep. Each note waits for a text.
+final class CleanupRule implements SignRule {
+    @Override
+    public void ofReplica(ShownReplica replica, Notes notes) {
+        LogRow row = replica.row();
+        StageOptions options = notes.content().options();
+        if (row == null || !replica.isLeader() || options.references().isEmpty()) {
+            return;
+        }
+        List<Cell> cells = replica.cells();
+        for (Cell cell : cells) {
+            if (cell.isTombstone()
+                    && options.refersTo(Sign.TOMBSTONE, replica.id(), cell.offset())) {
+                notes.add(
+                        replica.note(Sign.TOMBSTONE, Ink.TEXT, Look.FILLED_PILL, say("tombstone"))
+                                .over(cell.offset(), cell.offset() + 1));
+            }
+        }
+        TopicView topic = notes.content().snapshot().topic(replica.id().topic());
+        long limit = topic == null ? 0 : topic.limit("retention.ms");
+        if (limit > 0) {
+            String age = NumberFormats.duration(limit);
+            notes.addIfNamed(
+                    replica.note(
+                            Sign.AGE_LIMIT,
+                            Ink.WARNING_TEXT,
+                            Look.FILLED_PILL,
+                            say("age limit: %s (retention.ms)", age)));
+        }
+        if (row.isCompacted() && !cells.isEmpty()) {
+            compacted(replica, row, cells, notes);
+        }
+    }
+
+    private static void compacted(ShownReplica replica, LogRow row, List<Cell> cells, Notes notes) {
+        Set<Long> outOfDate = row.outOfDate(cells);
+        if (notes.content().isGrid()) {
+            // The cards have these words on the cells.
+            Note old =
+                    replica.note(
+                            Sign.OUT_OF_DATE,
+                            Ink.MUTED,
+                            Look.BRACKET,
+                            say("out of date"),
+                            say("old"));
+            Notes.runs(cells, cell -> outOfDate.contains(cell.offset()) ? old : null)
+                    .forEach(notes::add);
+        }
+        Note latest = replica.note(Sign.LATEST, Ink.GOOD_TEXT, Look.BAR, say("latest"));
+        Notes.runs(
+                        cells,
+                        cell ->
+                                isLatest(cell) && !outOfDate.contains(cell.offset())
+                                        ? latest
+                                        : null)
+                .forEach(notes::addIfNamed);
+        List<Long> bases = row.log().segments();
+        if (!bases.isEmpty()) {
+            // The cleaner does not see the newer records in the active segment.
+            List<Cell> closed =
+                    cells.stream().filter(cell -> cell.offset() < bases.getLast()).toList();
+            SignMeaning active = SignMeaning.of(Sign.ACTIVE_SEGMENT, Ink.ACCENT, replica.subject());
+            Note kept =
+                    replica.note(
+                            "kept",
+                            SignMeaning.of(Sign.NOTE, Ink.WARNING_TEXT, replica.subject()),
+                            Look.FRAME,
+                            say("kept: the newer ones are in the active segment"),
+                            say("kept for now"));
+            Notes.runs(
+                            closed,
+                            cell ->
+                                    outOfDate.contains(cell.offset()) && isLast(cell, closed)
+                                            ? kept
+                                            : null)
+                    .filter(_ -> notes.content().options().refersTo(active))
+                    .forEach(notes::add);
+        }
+    }
+
+    private static boolean isLatest(Cell cell) {
+        return cell.state() == RecordState.COMMITTED
+                && cell.record() != null
+                && !cell.part().isMarker()
+                && cell.part() != TransactionPart.ABORTED;
+    }
+
+    private static boolean isLast(Cell cell, List<Cell> closed) {
+        return closed.stream()
+                .filter(other -> other.offset() > cell.offset())
+                .noneMatch(other -> Objects.equals(key(other), key(cell)));
+    }
+
+    private static @Nullable String key(Cell cell) {
+        RecordRow record = cell.record();
+        return record == null ? null : record.key();
+    }
+}

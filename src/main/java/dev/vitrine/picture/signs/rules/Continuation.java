@@ -1,0 +1,90 @@
+package dev.vitrine.picture.signs.rules;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.picture.logs.LogRow;
+import dev.vitrine.picture.scene.Reader;
+import dev.vitrine.picture.scene.Readings;
+import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.Traces;
+import dev.vitrine.picture.shapes.NumberFormats;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.workload.ledger.GroupPosition;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// Where a group last continued in a log after a break, and why there.
+///
+/// @param offset of the first record after the break
+/// @param forms the longest first
+public record Continuation(long offset, List<String> forms) {
+    /// Null without a break, and after a reset: then the group will continue elsewhere.
+    public static @Nullable Continuation of(Readings readings, LogRow row, StageContent content) {
+        return of(readings, row.log().id(), row.isCompacted(), content);
+    }
+
+    public static @Nullable Continuation of(
+            Readings readings, TopicPartition id, boolean isCompacted, StageContent content) {
+        Readings.Break last = readings.lastBreak();
+        boolean isReset =
+                readings.reader().group().past().resets().rewinds().stream()
+                        .anyMatch(each -> each.id().equals(id));
+        if (last == null || isReset) {
+            return null;
+        }
+        long offset = readings.began(last);
+        List<String> forms = new ArrayList<>(forms(readings, last, isCompacted, content));
+        forms.add(say("from %s", NumberFormats.grouped(offset)));
+        return new Continuation(offset, List.copyOf(forms));
+    }
+
+    /// Whether a later rebalance has moved other partitions. This takeover would then look as if
+    /// the member had gone back.
+    public static boolean isOld(Readings readings, TopicPartition id, StageContent content) {
+        Readings.Break last = readings.lastBreak();
+        return last != null
+                && last.changesMember()
+                && Traces.hasStayed(readings.reader().group(), id)
+                && !content.names(new Subject.OfPartition(id.topic(), id.partition()));
+    }
+
+    private static List<String> forms(
+            Readings readings, Readings.Break last, boolean isCompacted, StageContent content) {
+        String offset = NumberFormats.grouped(readings.began(last));
+        String place =
+                content.options().explains(Term.COMMITTED_OFFSET) && readings.beganAtCommit(last)
+                        ? say("committed %s", offset)
+                        : offset;
+        String name = content.nameOf(last.after().consumer());
+        Reader reader = readings.reader();
+        if (new GroupPosition(reader.reads(), reader.knownFrom()).endsLate(reader.committed())) {
+            String other = content.nameOf(last.before().consumer());
+            return List.of(
+                    say("done twice: first by %s, then too late by %s", other, name),
+                    say("%s finished it too late", name),
+                    say("too late"));
+        }
+        if (last.changesMember()) {
+            return List.of(
+                    say("%s took over at %s", name, place),
+                    say("continued at %s", place),
+                    say("continued at %s", offset));
+        }
+        if (last.isRestart() && isCompacted && readings.passesDeleted(last)) {
+            return List.of(say("%s went on after the gap", name), say("after the gap"));
+        }
+        if (last.isRestart()) {
+            return List.of(
+                    say("%s restarted at %s", name, place),
+                    say("restarted at %s", place),
+                    say("restarted at %s", offset));
+        }
+        return List.of(
+                last.goesBack() ? say("went back to %s", offset) : say("jumped to %s", offset));
+    }
+}

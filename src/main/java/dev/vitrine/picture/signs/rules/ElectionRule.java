@@ -1,0 +1,178 @@
+package dev.vitrine.picture.signs.rules;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.picture.signs.Note;
+import dev.vitrine.picture.signs.Note.Look;
+import dev.vitrine.projection.snapshot.PartitionPast.FormerLeader;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Snapshot.Range;
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+
+/// Who may lead, how a leader came to lead, and the changes that wait for a majority of the
+/// controllers.
+final class ElectionRule implements SignRule {
+    @Override
+    public void ofReplica(ShownReplica replica, Notes notes) {
+        PartitionView partition = replica.partition();
+        if (replica.isLeader() && notes.content().lacksMajority()) {
+            withoutMajority(replica, notes);
+        }
+        if (partition.replicas().size() < 2 || !partition.replicas().contains(replica.node())) {
+            return;
+        }
+        FormerLeader former = partition.past().formerLeader();
+        boolean hasJustLed = notes.content().traces().hasJustLed(replica.node(), replica.id());
+        if (!replica.isUp() || hasJustLed) {
+            boolean led = hasJustLed || (former != null && former.node() == replica.node());
+            if (led
+                    && !replica.isLeader()
+                    && notes.explains(Term.LEADER)
+                    && notes.content().partitions().size() > 1
+                    && notes.content().wants(Sign.TOOK_OVER, Sign.LEADER)) {
+                notes.add(
+                        replica.note(
+                                "was-leader",
+                                SignMeaning.of(Sign.TOOK_OVER, Ink.DEAD_TEXT, replica.subject()),
+                                Look.QUIET,
+                                say("was the leader")));
+            }
+            return;
+        }
+        if (!replica.replication().awaited().isEmpty()
+                && !partition.elr().contains(replica.node())
+                && notes.explains(Term.ISR)) {
+            notes.add(
+                    replica.note(
+                            Sign.MAY_NOT_LEAD,
+                            Ink.WARNING_TEXT,
+                            Look.PILL,
+                            say("not in sync: cannot lead"),
+                            say("cannot lead")));
+        }
+        if (cameBackEmpty(replica)) {
+            notes.addIfNamed(
+                    replica.note(
+                            Sign.EMPTY_DISK,
+                            Ink.DANGER_TEXT,
+                            replica.isLeader() ? Look.FILLED_PILL : Look.PILL,
+                            say("came back with an empty disk"),
+                            say("came empty")));
+        }
+        if (replica.isLeader()) {
+            ofLeader(replica, former, notes);
+        }
+    }
+
+    private static void ofLeader(ShownReplica replica, @Nullable FormerLeader former, Notes notes) {
+        PartitionView partition = replica.partition();
+        StageContent content = notes.content();
+        if (partition.past().hasUncleanLeader()) {
+            notes.addIfNamed(
+                    replica.note(
+                            Sign.UNCLEAN_LEADER,
+                            Ink.WARNING_TEXT,
+                            Look.FILLED_PILL,
+                            say("was not in sync when elected"),
+                            say("unclean")));
+        }
+        if (former != null) {
+            notes.addIfNamed(
+                    former.hasHandedOver()
+                            ? replica.note(
+                                    Sign.HANDOVER,
+                                    Ink.GOOD_TEXT,
+                                    Look.FILLED_PILL,
+                                    say("no gap: broker %s handed over first", former.node()),
+                                    say("no gap: handed over"),
+                                    say("no gap"))
+                            : replica.note(
+                                    Sign.HANDOVER,
+                                    Ink.WARNING_TEXT,
+                                    Look.FILLED_PILL,
+                                    say("no handover: nobody could write for a while"),
+                                    say("after a gap")));
+        }
+        if (content.coloursEpochs()
+                || content.options()
+                        .refersTo(SignMeaning.of(Sign.LEADER_EPOCH, Ink.TEXT, replica.subject()))) {
+            int epoch = partition.leaderEpoch();
+            notes.add(
+                    replica.note(
+                            Sign.LEADER_EPOCH,
+                            Ink.hueText(Ink.hueOfEpoch(epoch)),
+                            Look.FILLED_PILL,
+                            say("leads with epoch %s", epoch),
+                            say("epoch %s", epoch)));
+        }
+        boolean tookOver = former != null && !content.isUp(former.node());
+        Note note = replica.note(Sign.TOOK_OVER, Ink.TEXT, Look.FILLED_PILL, say("took over"));
+        if (content.traces().hasNewLeader(replica.id())) {
+            notes.add(
+                    replica.note(
+                            Sign.TOOK_OVER,
+                            Ink.ACCENT,
+                            Look.FILLED_PILL,
+                            say("just took over"),
+                            say("took over"),
+                            say("new")));
+        } else if (tookOver
+                && notes.explains(Term.LEADER)
+                && content.wants(Sign.TOOK_OVER, Sign.LEADER)
+                && !content.names(Sign.HANDOVER)) {
+            notes.add(note);
+        } else if (former != null) {
+            notes.addIfNamed(note);
+        }
+    }
+
+    private static boolean cameBackEmpty(ShownReplica replica) {
+        ReplicaView log = replica.log();
+        Range copied = replica.partition().past().caughtUp().get(replica.node());
+        return replica.partition().past().wiped().contains(replica.node())
+                && log != null
+                && (log.logEndOffset() == 0
+                        || (copied != null && copied.from() <= log.logStartOffset()));
+    }
+
+    private static void withoutMajority(ShownReplica replica, Notes notes) {
+        PartitionView partition = replica.partition();
+        List<Integer> down =
+                partition.isr().stream().filter(node -> !notes.content().isUp(node)).toList();
+        if (!replica.isUp()) {
+            notes.add(
+                    replica.note(
+                            Sign.WAITING_CHANGE,
+                            Ink.DANGER_TEXT,
+                            Look.FILLED_PILL,
+                            say("no majority: %s gets no new leader", replica.id()),
+                            say("no new leader")));
+        } else if (!down.isEmpty() && partition.logEnd() > partition.highWatermark()) {
+            int node = down.getFirst();
+            notes.add(
+                    replica.note(
+                            Sign.WAITING_CHANGE,
+                            Ink.DANGER_TEXT,
+                            Look.FILLED_PILL,
+                            say("%s waits for broker %s: still “in sync”", replica.id(), node),
+                            say("waits for broker %s", node)));
+        } else if (down.isEmpty() && !replica.replication().hasTooFew()) {
+            notes.addIfNamed(
+                    replica.note(
+                            Sign.WITHOUT_CONTROLLER,
+                            Ink.GOOD_TEXT,
+                            Look.FILLED_PILL,
+                            say("stores new records without a controller"),
+                            say("still stores")));
+        }
+    }
+}

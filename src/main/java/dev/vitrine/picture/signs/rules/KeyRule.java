@@ -1,0 +1,226 @@
+package dev.vitrine.picture.signs.rules;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.ShownNames;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.picture.logs.Cell;
+import dev.vitrine.picture.scene.KeyedRecords;
+import dev.vitrine.picture.scene.Membership;
+import dev.vitrine.picture.scene.PartitionPicks;
+import dev.vitrine.picture.scene.Reader;
+import dev.vitrine.picture.scene.RecordContents;
+import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageOptions;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.picture.signs.Note;
+import dev.vitrine.picture.signs.Note.Look;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.workload.ledger.GroupPosition;
+import dev.vitrine.workload.ledger.GroupPosition.Read;
+import dev.vitrine.workload.ledger.RecordFate;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+
+/// Where a key has moved, and in which order a group has read the records of a key that is in
+/// several partitions, or records with different keys that a text names. Without keys: which
+/// records went to a partition together.
+final class KeyRule implements SignRule {
+    @Override
+    public void ofReplica(ShownReplica replica, Notes notes) {
+        picks(replica, notes);
+        if (!notes.content().names(Sign.MOVED, Sign.KEY_ORDER)) {
+            return;
+        }
+        KeyedRecords keyed = new KeyedRecords(notes.content(), notes.contents());
+        StageOptions options = notes.content().options();
+        Notes.runs(
+                        replica.cells(),
+                        cell ->
+                                options.refersTo(Sign.MOVED, replica.id(), cell.offset())
+                                        ? moved(replica, keyed.in(cell), keyed)
+                                        : null)
+                .forEach(notes::add);
+        replica.readings(notes.contents()).stream()
+                .limit(1)
+                .flatMap(group ->
+                        Notes.runs(
+                                replica.cells(),
+                                cell -> order(replica, cell, group.reader(), notes)))
+                .forEach(notes::add);
+    }
+
+    private static void picks(ShownReplica replica, Notes notes) {
+        StageContent content = notes.content();
+        for (ClientView producer : content.left()) {
+            if (!replica.cells().isEmpty()
+                    && notes.explains(Term.KEY)
+                    && content.snapshot().partition(replica.id().topic(), 1) != null
+                    && content.options()
+                            .refersTo(Sign.NOTE, new Subject.OfClient(producer.name()))) {
+                for (PartitionPicks.Pick pick :
+                        new PartitionPicks(notes.contents(), producer).all()) {
+                    if (pick.id().equals(replica.id())) {
+                        String size = PartitionPicks.kilobytes(pick.bytes());
+                        notes.addIfRoom(
+                                replica.note(
+                                                Sign.NOTE,
+                                                Ink.hueText(content.hue(pick.id())),
+                                                Look.BRACKET,
+                                                say("one pick: %s", size),
+                                                size)
+                                        .over(pick.from(), pick.to()));
+                    }
+                }
+            }
+        }
+    }
+
+    /// Null unless the record before it with the same key is in another partition.
+    private static @Nullable Note moved(
+            ShownReplica replica, @Nullable RecordFate record, KeyedRecords keyed) {
+        List<RecordFate> all = record == null ? List.of() : keyed.withKeyOf(record);
+        int place = record == null ? -1 : all.indexOf(record);
+        if (place < 1 || all.get(place - 1).partition() == replica.id().partition()) {
+            return null;
+        }
+        TopicPartition former =
+                new TopicPartition(replica.id().topic(), all.get(place - 1).partition());
+        String words = say("this key was in %s", former);
+        return replica.note(
+                        Sign.MOVED,
+                        Ink.WARNING_TEXT,
+                        Look.FRAME,
+                        words,
+                        say("key moved"),
+                        say("moved"))
+                .withTip(words);
+    }
+
+    /// Null unless a text compares the record with one in another partition.
+    private static @Nullable Note order(
+            ShownReplica replica, Cell cell, Reader reader, Notes notes) {
+        KeyedRecords keyed = new KeyedRecords(notes.content(), notes.contents());
+        StageOptions options = notes.content().options();
+        RecordFate record = keyed.in(cell);
+        if (record == null || !options.refersTo(Sign.KEY_ORDER, replica.id(), cell.offset())) {
+            return null;
+        }
+        Order order =
+                new Order(notes.contents(), options.names(), reader, keyed.comparedWith(record));
+        if (!order.spansPartitions()
+                || (isAboutAllKeys(options) && !isExample(record, keyed, reader, notes))) {
+            return null;
+        }
+        boolean isNewest = order.all.getLast().equals(record);
+        String age = say(isNewest ? "newer" : "older");
+        String which = say(isNewest ? "%s's newer one" : "%s's older one", cell.text());
+        if (order.all.stream().anyMatch(each -> !Objects.equals(each.key(), record.key()))) {
+            which = say(isNewest ? "sent last" : "sent earlier");
+        }
+        String fate = order.fate(record, replica.id());
+        String suffix = fate.isEmpty() ? "" : ": " + fate;
+        SignMeaning meaning = order.reader.meaning(Sign.KEY_ORDER, Ink.TEXT, replica.subject());
+        return replica.note(
+                        "key-order-" + order.reader.group().name(),
+                        meaning,
+                        Look.FRAME,
+                        which + suffix,
+                        age + suffix,
+                        age)
+                .withTip(age + suffix);
+    }
+
+    private static boolean isAboutAllKeys(StageOptions options) {
+        return options.references().stream()
+                .anyMatch(each -> each.sign() == Sign.KEY_ORDER && each.offsets() == null);
+    }
+
+    /// Words at all keys would fill the stage. So one key stands for them: the first that was read
+    /// out of order, or else the first in several partitions.
+    private static boolean isExample(
+            RecordFate record, KeyedRecords keyed, Reader reader, Notes notes) {
+        Map<String, List<RecordFate>> byKey =
+                keyed.of(record.id().producer()).stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        each -> Objects.requireNonNull(each.key()),
+                                        LinkedHashMap::new,
+                                        Collectors.toList()));
+        return byKey.values().stream()
+                .map(all ->
+                        new Order(notes.contents(), notes.content().options().names(), reader, all))
+                .filter(Order::spansPartitions)
+                .min(Comparator.comparing(order -> order.all.stream().noneMatch(order::isLate)))
+                .filter(order -> order.all.contains(record))
+                .isPresent();
+    }
+
+    /// @param all the records that are compared, in the order of their sending
+    private record Order(
+            RecordContents contents, ShownNames names, Reader reader, List<RecordFate> all) {
+        boolean spansPartitions() {
+            return all.stream().map(RecordFate::partition).distinct().count() > 1;
+        }
+
+        String fate(RecordFate record, TopicPartition id) {
+            Read read = read(record);
+            if (read != null && isLate(record)) {
+                return say("read after the newer one");
+            } else if (read != null) {
+                boolean hasOvertaken =
+                        record.equals(all.getLast())
+                                && all.stream()
+                                        .anyMatch(each -> read(each) == null || isLate(each));
+                if (hasOvertaken) {
+                    return say("read first");
+                }
+                return record.equals(all.getLast()) ? say("read last") : "";
+            } else if (read(all.getLast()) != null) {
+                return say("still waits");
+            }
+            return reader.group().members().stream()
+                    .filter(member -> member.assignment().contains(id))
+                    .map(member ->
+                            say(
+                                    "%s gets it",
+                                    names.of(Membership.clientOf(reader.group(), member))))
+                    .findFirst()
+                    .orElse("");
+        }
+
+        /// Whether the group has read a record after a newer one of its key, or after the newest.
+        private boolean isLate(RecordFate record) {
+            Read read = read(record);
+            Read ofNewest = read(all.getLast());
+            return read != null
+                    && (read.isLate()
+                            || (ofNewest != null && ofNewest.sequence() < read.sequence()));
+        }
+
+        /// The group's first read of a record; null for none.
+        private @Nullable Read read(RecordFate record) {
+            GroupPosition position =
+                    contents.position(
+                            reader.group().name(),
+                            new TopicPartition(record.topic(), record.partition()));
+            return position == null
+                    ? null
+                    : position.reads().stream()
+                            .filter(read -> record.id().equals(read.id()))
+                            .findFirst()
+                            .orElse(null);
+        }
+    }
+}

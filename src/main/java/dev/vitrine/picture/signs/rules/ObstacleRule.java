@@ -1,0 +1,171 @@
+package dev.vitrine.picture.signs.rules;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.event.AclRule;
+import dev.vitrine.event.Event;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.picture.scene.Exchange;
+import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageOptions;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.picture.signs.Note;
+import dev.vitrine.picture.signs.Note.Look;
+import dev.vitrine.projection.snapshot.Denial;
+import dev.vitrine.projection.snapshot.FrameTraffic.Held;
+import dev.vitrine.projection.snapshot.RequestApi;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Snapshot.NodeView;
+import dev.vitrine.projection.snapshot.Subject;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// What became of a client's requests: their answer, a missing right, or a fault. Where the stage
+/// has lanes between clients and brokers, those show it.
+final class ObstacleRule implements SignRule {
+    @Override
+    public void ofClient(ClientView client, Notes notes) {
+        if (!notes.content().hasLanes()) {
+            all(client, notes);
+        }
+    }
+
+    static void all(ClientView client, Notes notes) {
+        StageContent content = notes.content();
+        Subject subject = new Subject.OfClient(client.name());
+        Denial denial = content.snapshot().rights().denials().get(client.name());
+        if (denial != null) {
+            SignMeaning meaning = SignMeaning.of(Sign.REFUSED, Ink.DANGER_TEXT, subject);
+            String whole = say(denial.message());
+            List<String> forms = new ArrayList<>(briefly(denial));
+            // A lesson's sentence says the rest.
+            if (!content.isGrid() || !content.options().isLesson()) {
+                forms.addFirst(whole);
+            }
+            notes.add(
+                    Note.of(
+                                    "refused-" + client.name(),
+                                    Look.FILLED_PILL,
+                                    meaning,
+                                    forms.toArray(String[]::new))
+                            .withTip(whole));
+        }
+        List<Exchange> own =
+                Exchange.of(content).stream()
+                        .filter(each -> each.producer().name().equals(client.name()))
+                        .toList();
+        if (own.isEmpty()) {
+            UsualAnswer.of(content, client).ifPresent(notes::add);
+            held(client, notes);
+        } else {
+            exchange(own.getLast(), notes);
+        }
+    }
+
+    private static List<String> briefly(Denial denial) {
+        return switch (denial) {
+            case Denial.OfLogin _ -> List.of(say("login failed"), say("refused"));
+            case Denial.OfRight right when right.resourceType().equals(AclRule.GROUP) ->
+                    List.of(say("refused: no right on group"), say("refused"));
+            case Denial.OfRight right when right.resourceType().equals(AclRule.TOPIC) ->
+                    List.of(
+                            say("refused: no right on topic"),
+                            say("may not %s", right.right()),
+                            say("refused"));
+            case Denial.OfRight right -> List.of(say("may not %s", right.right()), say("refused"));
+        };
+    }
+
+    private static void exchange(Exchange last, Notes notes) {
+        StageOptions options = notes.content().options();
+        Sign barrier = last.kind() == Exchange.Kind.THROTTLED ? Sign.THROTTLED : Sign.BARRIER;
+        if (!last.barrier(options).isEmpty()) {
+            notes.add(
+                    note(
+                            last,
+                            barrier,
+                            last.barrierInk(),
+                            Look.FILLED_PILL,
+                            last.barrier(options)));
+        }
+        // An answer that does not arrive is no news to the producer.
+        if (!last.answer(options).isEmpty()) {
+            Note answer =
+                    note(
+                            last,
+                            Sign.ANSWER,
+                            last.answerInk(),
+                            Look.FILLED_PILL,
+                            last.answer(options));
+            if (last.kind().stopsAnswer()) {
+                notes.addIfNamed(answer);
+            } else {
+                notes.add(answer);
+            }
+        }
+        if (!last.request().isEmpty()) {
+            notes.addIfWanted(
+                    note(
+                            last,
+                            last.kind() == Exchange.Kind.METADATA ? Sign.METADATA : Sign.SENT_AGAIN,
+                            Ink.TEXT,
+                            Look.PILL,
+                            last.request()));
+        }
+    }
+
+    /// The short form ends before the reason.
+    private static Note note(Exchange exchange, Sign sign, Ink ink, Look look, String text) {
+        return Note.of(
+                exchange.id(sign.word()),
+                look,
+                SignMeaning.of(sign, ink, exchange.subjects()),
+                text,
+                text.split(":", -1)[0]);
+    }
+
+    private static void held(ClientView client, Notes notes) {
+        StageContent content = notes.content();
+        Subject subject = new Subject.OfClient(client.name());
+        List<Subject> about = new ArrayList<>(List.of(subject));
+        String[] forms = {};
+        for (NodeView node : content.brokers()) {
+            if (client.isHere() && Exchange.isCut(content, client.name(), node.id())) {
+                about.add(new Subject.OfNode(node.id()));
+            }
+        }
+        int cuts = about.size() - 1;
+        if (cuts > 0 && cuts == content.brokers().size()) {
+            forms = new String[] {say("no connection"), say("cut off")};
+        } else if (cuts > 0) {
+            // A broker that is cut off from everybody has the mark itself.
+            about.removeIf(each ->
+                    each instanceof Subject.OfNode(int id)
+                            && content.snapshot().isCutOff(id)
+                            && !content.names(Sign.BARRIER));
+            if (about.getLast() instanceof Subject.OfNode(int id)) {
+                forms = new String[] {say("cannot reach broker %s", id), say("cut from %s", id)};
+            }
+        }
+        for (Held frame : content.snapshot().traffic().heldByFaults()) {
+            if (frame.client().equals(client.name())) {
+                about.add(
+                        new Subject.OfNode(
+                                frame.to() == Event.OUTSIDE ? frame.from() : frame.to()));
+                boolean commits = RequestApi.of(frame.apiKey()) == RequestApi.OFFSET_COMMIT;
+                forms = new String[] {say(commits ? "commit held" : "request held"), say("held")};
+            }
+        }
+        if (forms.length > 0) {
+            about.add(new Subject.OfGroup(client.group()));
+            notes.add(
+                    Note.of(
+                            "barrier-requests-" + client.name(),
+                            Look.FILLED_PILL,
+                            new SignMeaning(Sign.BARRIER, about, null, Ink.WARNING_TEXT),
+                            forms));
+        }
+    }
+}

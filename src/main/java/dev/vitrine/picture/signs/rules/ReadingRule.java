@@ -1,0 +1,401 @@
+package dev.vitrine.picture.signs.rules;
+
+import static dev.vitrine.picture.shapes.NumberFormats.grouped;
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.picture.logs.Cell;
+import dev.vitrine.picture.logs.RecordState;
+import dev.vitrine.picture.logs.RecordText;
+import dev.vitrine.picture.scene.CellRun;
+import dev.vitrine.picture.scene.KeyedRecords;
+import dev.vitrine.picture.scene.Reader;
+import dev.vitrine.picture.scene.Readings;
+import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.picture.signs.Note;
+import dev.vitrine.picture.signs.Note.Look;
+import dev.vitrine.picture.words.TransactionPart;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Snapshot.GroupView;
+import dev.vitrine.projection.snapshot.Snapshot.TopicView;
+import dev.vitrine.run.RecordRow;
+import dev.vitrine.workload.ShownConsumer;
+import dev.vitrine.workload.ledger.GroupPosition.Read;
+import dev.vitrine.workload.ledger.RecordFate;
+import dev.vitrine.workload.ledger.RecordId;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/// What went wrong when a group read a record: it failed on it, skipped it, missed it, or read it
+/// twice.
+final class ReadingRule implements SignRule {
+    /// The most records that are compared, from the end of a dead-letter topic.
+    private static final int COPIES_MAX = 20;
+
+    /// A longer value is not quoted in a note.
+    private static final int QUOTED_MAX = 28;
+
+    @Override
+    public void ofReplica(ShownReplica replica, Notes notes) {
+        StageContent content = notes.content();
+        List<GroupView> groups = replica.groupsOfStep();
+        for (GroupView group : replica.groups()) {
+            Readings readings = replica.readings(group, notes.contents());
+            boolean matters = groups.contains(group);
+            if (matters) {
+                ofGroup(replica, readings, notes);
+            }
+            boolean isNews =
+                    matters
+                            && (groups.size() == 1
+                                    || content.isAbout(group)
+                                    || content.implies(Sign.ISOLATION));
+            boolean isOneOfSeveral = content.readingGroups().shown(replica.id()).size() > 1;
+            Notes.runs(
+                            readings.cells(),
+                            cell -> word(replica, notes, cell, readings, isOneOfSeveral))
+                    .forEach(isNews ? notes::add : notes::addIfNamed);
+        }
+        if (content.isGrid() && content.names(Sign.DEAD_LETTER) && origin(replica, notes)) {
+            return;
+        }
+        if (replica.isLeader()
+                && (groups.isEmpty() || notes.content().names(Sign.DEAD_LETTER))
+                && standsForTopic(replica, notes)
+                && notes.explains(Term.DEAD_LETTER_TOPIC)) {
+            notes.content().snapshot().clients().stream()
+                    .filter(client ->
+                            new ShownConsumer(client.settings())
+                                    .deadLetterTopic()
+                                    .equals(replica.id().topic()))
+                    .limit(1)
+                    .map(client ->
+                            say(
+                                    "copies of what %s cannot process",
+                                    notes.content().nameOf(client.name())))
+                    .forEach(text ->
+                            notes.addIfWanted(
+                                    replica.note(
+                                            Sign.DEAD_LETTER,
+                                            Ink.WARNING_TEXT,
+                                            Look.PILL,
+                                            text,
+                                            say("dead letters"))));
+        }
+    }
+
+    /// Says at the last record of a dead-letter topic where its original is.
+    ///
+    /// @return whether that is known
+    private static boolean origin(ShownReplica replica, Notes notes) {
+        StageContent content = notes.content();
+        RecordRow copy = replica.cells().isEmpty() ? null : replica.cells().getLast().record();
+        boolean hasDeadLetters =
+                content.snapshot().clients().stream()
+                        .anyMatch(client ->
+                                new ShownConsumer(client.settings())
+                                        .deadLetterTopic()
+                                        .equals(replica.id().topic()));
+        RecordId id = copy == null || !hasDeadLetters ? null : RecordText.originalOf(copy);
+        RecordFate original = id == null ? null : notes.contents().fate(id);
+        if (copy == null || original == null || original.offset() < 0) {
+            return false;
+        }
+        TopicPartition source = new TopicPartition(original.topic(), original.partition());
+        String words = say("copy of %s, offset %s", source, grouped(original.offset()));
+        String value = RecordText.belowKey(copy);
+        long offset = replica.cells().getLast().offset();
+        notes.add(
+                replica.note(
+                                Sign.DEAD_LETTER,
+                                Ink.WARNING_TEXT,
+                                Look.FRAME,
+                                value.isEmpty() || value.length() > QUOTED_MAX
+                                        ? words
+                                        : say(
+                                                "copy of %s, offset %s: “%s”",
+                                                source, grouped(original.offset()), value),
+                                words,
+                                say("dead letter"))
+                        .over(offset, offset + 1));
+        return true;
+    }
+
+    private static void ofGroup(ShownReplica replica, Readings group, Notes notes) {
+        Reader reader = group.reader();
+        failure(replica, group, notes);
+        // Where records wait, the bracket at them says it, and in the grid the group's column.
+        if (!reader.hasOwner()
+                && !notes.content().isGrid()
+                && Math.max(0, reader.committed()) >= replica.partition().logEnd()) {
+            notes.addIfNamed(
+                    replica.note(
+                            "unowned-" + reader.group().name(),
+                            reader.meaning(Sign.NOBODY_READS, Ink.WARNING_TEXT, replica.subject()),
+                            Look.FILLED_PILL,
+                            say("nobody reads")));
+        }
+        Notes.runs(group.cells(), cell -> copied(replica, reader, cell, notes)).forEach(notes::add);
+        CellRun.of(group.cells(), cell -> isMissed(replica, cell, reader, notes) ? true : null)
+                .forEach(run -> missed(replica, reader, run.from(), run.to(), notes));
+        if (notes.content().isGrid()
+                && group.cells().stream()
+                        .noneMatch(cell -> isMissed(replica, cell, reader, notes))) {
+            missedOutOfView(replica, reader, notes);
+        }
+    }
+
+    private static void missedOutOfView(ShownReplica replica, Reader reader, Notes notes) {
+        long start = Objects.requireNonNull(replica.log()).logStartOffset();
+        long read =
+                reader.reads().stream()
+                        .mapToLong(Read::offset)
+                        .filter(offset -> reader.knownFrom() <= offset && offset < start)
+                        .distinct()
+                        .count();
+        if (reader.knownFrom() < start - read) {
+            notes.addIfNamed(
+                    replica.note(
+                                    "missed-" + reader.group().name(),
+                                    reader.meaning(Sign.MISSED, Ink.DANGER_TEXT, replica.subject()),
+                                    Look.FILLED_PILL,
+                                    say("%s never read", start - read - reader.knownFrom()),
+                                    say("missed"))
+                            .before(start));
+        }
+    }
+
+    /// A partition with records, or the first one of an empty topic.
+    private static boolean standsForTopic(ShownReplica replica, Notes notes) {
+        return replica.partition().logEnd() > 0
+                || (replica.id().partition() == 0
+                        && notes.content().partitions().stream()
+                                .noneMatch(each ->
+                                        each.id().topic().equals(replica.id().topic())
+                                                && each.logEnd() > 0));
+    }
+
+    private static @Nullable Note word(
+            ShownReplica replica,
+            Notes notes,
+            Cell cell,
+            Readings readings,
+            boolean isOneOfSeveral) {
+        StageContent content = notes.content();
+        Reader reader = readings.reader();
+        String group = reader.group().name();
+        int times = readings.of(cell).size();
+        if (times > 1) {
+            SignMeaning meaning = reader.meaning(Sign.TWICE, Ink.WARNING_TEXT, replica.subject());
+            String whole = times == 2 ? say("read twice") : say("read %s times", times);
+            String longest =
+                    times == 2 && isOneOfSeveral && content.isGrid()
+                            ? say("read twice by %s", content.nameOf(group))
+                            : whole;
+            return replica.note("twice-" + group, meaning, Look.BAR, longest, whole, "×" + times)
+                    .withTip(say("Read more than once by %s", content.nameOf(group)));
+        }
+        if (cell.part() == TransactionPart.ABORTED
+                && reader.skipsAborted()
+                && cell.offset() < readings.next()) {
+            SignMeaning meaning = reader.meaning(Sign.SKIPPED, reader.textInk(), replica.subject());
+            return replica.note(
+                            "left-out-" + group,
+                            meaning,
+                            Look.BAR,
+                            isOneOfSeveral
+                                    ? say("not read by %s", content.nameOf(group))
+                                    : say("not read"),
+                            say("not read"),
+                            content.joinsBrokers() || content.options().refersTo(meaning)
+                                    ? say("not read")
+                                    : "–")
+                    .withTip(cell.part().text());
+        }
+        return readings.hasSkipped(cell) && copied(replica, reader, cell, notes) == null
+                ? replica.note(
+                                "skipped-" + group,
+                                reader.meaning(Sign.SKIPPED, Ink.DANGER_TEXT, replica.subject()),
+                                Look.BAR,
+                                isOneOfSeveral
+                                        ? say("skipped by %s", content.nameOf(group))
+                                        : say("skipped"),
+                                say("skipped"))
+                        .withTip(say("Skipped by %s: it was never read", content.nameOf(group)))
+                : null;
+    }
+
+    /// At the record on which the consumers failed, after which no other one has started.
+    private static void failure(ShownReplica replica, Readings readings, Notes notes) {
+        Reader reader = readings.reader();
+        List<ClientView> failed =
+                reader.clients().stream()
+                        .sorted(Comparator.comparingLong(client -> -client.run().startedAtMs()))
+                        .takeWhile(client ->
+                                Objects.equals(client.exception(), Readings.PROCESSING_EXCEPTION))
+                        .toList();
+        SignMeaning meaning = reader.meaning(Sign.FAILURE, Ink.DANGER_TEXT, replica.subject());
+        readings.cells().stream()
+                .filter(cell -> cell.offset() >= reader.committed())
+                .filter(cell -> failed.stream().anyMatch(client -> Readings.failsOn(client, cell)))
+                .limit(1)
+                .forEach(cell ->
+                        notes.add(
+                                replica.note(
+                                                "failure-" + reader.group().name(),
+                                                meaning,
+                                                Look.FRAME,
+                                                failures(failed, cell, notes.content()))
+                                        .withTip(
+                                                say(
+                                                        "%s could not process this record",
+                                                        failed.getFirst().name()))
+                                        .over(cell.offset(), cell.offset() + 1)));
+    }
+
+    /// In the grid the words share their line, so they are long only while a text refers to them.
+    /// On the cards a value would push the readers' ticks away.
+    private static String[] failures(List<ClientView> failed, Cell cell, StageContent content) {
+        int consumers = failed.size();
+        if (content.isGrid() && !content.wants(Sign.FAILURE)) {
+            return new String[] {say("failed")};
+        }
+        String value = RecordText.withoutFilling(Objects.requireNonNull(cell.record()));
+        List<String> forms = new ArrayList<>();
+        if (content.isGrid() && consumers == 1 && failed.getFirst().run().recordsBefore() > 0) {
+            forms.add(say("restarted, and failed here"));
+        }
+        if (content.isGrid() && !value.isEmpty() && value.length() <= QUOTED_MAX) {
+            forms.add(
+                    consumers == 1
+                            ? say("failed on the value “%s”", value)
+                            : say("%s consumers failed on the value “%s”", consumers, value));
+        }
+        if (consumers > 1) {
+            forms.add(say("%s consumers failed here in turn", consumers));
+            forms.add(say("%s consumers failed here", consumers));
+        }
+        forms.addAll(List.of(say("failed here"), say("failed")));
+        return forms.toArray(String[]::new);
+    }
+
+    private static @Nullable Note copied(
+            ShownReplica replica, Reader reader, Cell cell, Notes notes) {
+        RecordRow row = cell.record();
+        for (ClientView client : reader.clients()) {
+            TopicView topic =
+                    notes.content()
+                            .snapshot()
+                            .topic(new ShownConsumer(client.settings()).deadLetterTopic());
+            if (row != null
+                    && topic != null
+                    && Readings.failsOn(client, cell)
+                    && has(topic, row.value(), notes)) {
+                SignMeaning meaning =
+                        reader.meaning(Sign.DEAD_LETTER, Ink.WARNING_TEXT, replica.subject());
+                return replica.note(
+                                "copied-" + reader.group().name(),
+                                meaning,
+                                Look.FRAME,
+                                notes.content().isGrid()
+                                        ? say("copied to %s", topic.name())
+                                        : say("copied"),
+                                say("copied"))
+                        .withTip(say("Copied to the topic %s", topic.name()));
+            }
+        }
+        return null;
+    }
+
+    private static boolean has(TopicView topic, String value, Notes notes) {
+        return topic.partitions().stream()
+                .flatMap(partition -> Stream.ofNullable(partition.log(partition.leader())))
+                .flatMap(log ->
+                        LongStream.range(
+                                        Math.max(
+                                                log.logStartOffset(),
+                                                log.logEndOffset() - COPIES_MAX),
+                                        log.logEndOffset())
+                                .mapToObj(offset -> notes.contents().row(log, offset)))
+                .anyMatch(row -> row != null && row.value().equals(value));
+    }
+
+    private static boolean isMissed(ShownReplica replica, Cell cell, Reader reader, Notes notes) {
+        return cell.state() == RecordState.DELETED
+                && notes.content().options().refersTo(Sign.MISSED, replica.id(), cell.offset())
+                && cell.offset() >= reader.knownFrom()
+                && reader.reads().stream().noneMatch(read -> read.offset() == cell.offset());
+    }
+
+    private static void missed(
+            ShownReplica replica, Reader reader, long from, long to, Notes notes) {
+        String group = reader.group().name();
+        SignMeaning meaning = reader.meaning(Sign.MISSED, Ink.DANGER_TEXT, replica.subject());
+        String key = to - from == 1 ? deletedKey(replica, from, notes) : null;
+        Note note =
+                to - from > 1
+                        ? replica.note(
+                                "missed-" + group,
+                                meaning,
+                                Look.BAR,
+                                say(
+                                        "%s never read these %s",
+                                        notes.content().nameOf(group), to - from),
+                                say("%s never read", to - from),
+                                say("missed"))
+                        : replica.note(
+                                "missed-" + group,
+                                meaning,
+                                Look.FRAME,
+                                key == null
+                                        ? say("missed")
+                                        : say(
+                                                "missed at %s: the tombstone of %s, too old",
+                                                from, key),
+                                say("missed"));
+        notes.add(
+                note.withTip(say("Deleted before %s read it", notes.content().nameOf(group)))
+                        .over(from, to));
+    }
+
+    /// The key of a deleted record that was a tombstone; null if that is not certain. Compaction
+    /// deletes the last record of a key only if it is a tombstone.
+    private static @Nullable String deletedKey(ShownReplica replica, long offset, Notes notes) {
+        Snapshot snapshot = notes.content().snapshot();
+        TopicView topic = snapshot.topic(replica.id().topic());
+        if (topic == null || !"compact".equals(topic.configs().get("cleanup.policy"))) {
+            return null;
+        }
+        KeyedRecords keyed = new KeyedRecords(notes.content(), notes.contents());
+        List<RecordFate> since =
+                snapshot.clients().stream()
+                        .flatMap(client -> keyed.of(client.name()).stream())
+                        .filter(each ->
+                                replica.id()
+                                                .equals(
+                                                        new TopicPartition(
+                                                                each.topic(), each.partition()))
+                                        && each.offset() >= offset)
+                        .sorted(Comparator.comparingLong(RecordFate::offset))
+                        .toList();
+        if (since.size() != replica.partition().logEnd() - offset) {
+            return null;
+        }
+        String key = since.getFirst().key();
+        return since.stream().skip(1).anyMatch(each -> Objects.equals(each.key(), key))
+                ? null
+                : key;
+    }
+}

@@ -1,0 +1,183 @@
+package dev.vitrine.picture.signs.rules;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Reference;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.picture.logs.Cell;
+import dev.vitrine.picture.logs.RecordText;
+import dev.vitrine.picture.scene.StageOptions;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.picture.signs.Note;
+import dev.vitrine.picture.signs.Note.Look;
+import dev.vitrine.picture.words.TransactionPart;
+import dev.vitrine.projection.snapshot.Snapshot.Range;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.run.RecordRow;
+import dev.vitrine.workload.ledger.RecordFate;
+import dev.vitrine.workload.ledger.RecordId;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+
+/// What the records of a log are: their values and transactions, duplicates, and their order.
+final class RecordRule implements SignRule {
+    @Override
+    public void ofReplica(ShownReplica replica, Notes notes) {
+        List<Cell> cells = replica.cells();
+        Notes.runs(cells, cell -> word(replica, cell, cells, notes)).forEach(notes::add);
+        named(replica, notes);
+        for (Cell cell : cells) {
+            RecordRow record = cell.record();
+            if (record != null
+                    && notes.content()
+                            .options()
+                            .refersTo(Sign.VALUE, replica.id(), cell.offset())) {
+                notes.addIfNamed(
+                        replica.note(
+                                        Sign.VALUE,
+                                        Ink.TEXT,
+                                        Look.FRAME,
+                                        RecordText.withoutFilling(record))
+                                .over(cell.offset(), cell.offset() + 1));
+            }
+        }
+    }
+
+    /// Frames the records that a text picks out of a log: on the broker that it names, or else on
+    /// the leader.
+    private static void named(ShownReplica replica, Notes notes) {
+        Note frame =
+                replica.note(
+                        "named",
+                        SignMeaning.of(Sign.RECORDS, Ink.TEXT, replica.subject()),
+                        Look.FRAME,
+                        "");
+        List<Reference> all = notes.content().options().references();
+        // An explanation takes the place of the sentence before it.
+        boolean isResult = all.stream().anyMatch(Reference::isResult);
+        for (Reference each : all) {
+            Range offsets = each.offsets();
+            boolean isHere =
+                    each.subjects().stream().allMatch(frame.meaning()::isAbout)
+                            && (replica.standsForPartition()
+                                    || each.subjects().stream()
+                                            .anyMatch(thing ->
+                                                    thing instanceof Subject.OfNode
+                                                            || thing instanceof Subject.OfReplica));
+            if (each.sign() == Sign.RECORDS
+                    && each.isResult() == isResult
+                    && offsets != null
+                    && isHere
+                    && replica.cells().stream().anyMatch(cell -> cell.offset() >= offsets.to() - 1)
+                    && (offsets.size() < replica.cells().size() || notes.content().isGrid())) {
+                notes.add(frame.over(offsets.from(), offsets.to()));
+            }
+        }
+    }
+
+    private static @Nullable Note word(
+            ShownReplica replica, Cell cell, List<Cell> cells, Notes notes) {
+        StageOptions options = notes.content().options();
+        Note word = notes.explains(Term.TRANSACTION) ? ofTransaction(replica, cell.part()) : null;
+        // Committed records and markers are the usual thing, so their words wait for a text.
+        if (word != null && (cell.part().isWithheld() || options.refersTo(word.meaning()))) {
+            return word.withTip(cell.part().text());
+        }
+        RecordId id = id(cell);
+        if (id == null) {
+            return null;
+        }
+        if (options.refersTo(SignMeaning.of(Sign.OVERTAKEN, Ink.TEXT, replica.subject()))) {
+            // The word for duplicates would take the room of these.
+            return overtaken(replica, cell, id, cells);
+        }
+        // An audit also finds the copies that the row does not show, but it comes later.
+        RecordFate fate = notes.contents().fate(id);
+        long copies =
+                Math.max(
+                        cells.stream().filter(other -> id.equals(id(other))).count(),
+                        fate == null ? 0 : fate.copies());
+        if (copies > 1) {
+            String text = copies == 2 ? say("stored twice") : say("stored %s times", copies);
+            SignMeaning meaning = SignMeaning.of(Sign.TWICE, Ink.WARNING_TEXT, replica.subject());
+            return replica.note(
+                            "copies",
+                            meaning,
+                            Look.BAR,
+                            text,
+                            copies == 2 ? say("twice") : say("%s times", copies))
+                    .withTip(text);
+        }
+        // A pipeline that repeats its work writes a new record with the same content. Equal
+        // records can also be intended, so the word waits for a text.
+        return options.refersTo(Sign.REPEATED, replica.id(), cell.offset())
+                        && cells.stream().anyMatch(other -> repeats(cell, other))
+                ? replica.note(Sign.REPEATED, Ink.WARNING_TEXT, Look.BAR, say("duplicate"))
+                        .withTip(say("duplicate"))
+                : null;
+    }
+
+    private static boolean repeats(Cell cell, Cell earlier) {
+        RecordRow record = cell.record();
+        RecordRow first = earlier.record();
+        return record != null
+                && first != null
+                && earlier.offset() < cell.offset()
+                && id(earlier) != null
+                && RecordText.saySame(record, first);
+    }
+
+    private static @Nullable Note ofTransaction(ShownReplica replica, TransactionPart part) {
+        return switch (part) {
+            case NONE -> null;
+            case ABORTED -> replica.note(Sign.ABORTED, Ink.MUTED, Look.BAR, say("aborted"));
+            case OPEN ->
+                    replica.note(
+                            Sign.TRANSACTION,
+                            Ink.ACCENT,
+                            Look.BAR,
+                            say("open transaction"),
+                            say("open"));
+            case COMMITTED ->
+                    replica.note(
+                            Sign.TRANSACTION,
+                            Ink.GOOD_TEXT,
+                            Look.BAR,
+                            say("committed transaction"),
+                            say("committed"));
+            case COMMIT_MARKER, ABORT_MARKER ->
+                    replica.note(Sign.MARKER, Ink.TEXT, Look.BAR, say("marker"));
+        };
+    }
+
+    /// For a record that has changed places with another one of its producer.
+    private static @Nullable Note overtaken(
+            ShownReplica replica, Cell cell, RecordId id, List<Cell> cells) {
+        for (Cell other : cells) {
+            RecordId its = id(other);
+            boolean isAhead = cell.offset() < other.offset();
+            if (its != null
+                    && its.producer().equals(id.producer())
+                    && (isAhead ? its.number() < id.number() : its.number() > id.number())) {
+                String text = say(isAhead ? "sent later" : "sent earlier");
+                return replica.note(
+                                Sign.OVERTAKEN,
+                                Ink.WARNING_TEXT,
+                                Look.BAR,
+                                text,
+                                say(isAhead ? "later" : "earlier"))
+                        .withTip(text);
+            }
+        }
+        return null;
+    }
+
+    private static @Nullable RecordId id(Cell cell) {
+        RecordRow record = cell.record();
+        return record == null || cell.part() == TransactionPart.ABORTED ? null : record.id();
+    }
+}

@@ -1,0 +1,129 @@
+package dev.vitrine.picture.signs.rules;
+
+import static dev.vitrine.picture.shapes.NumberFormats.grouped;
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.picture.scene.Replication;
+import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.picture.signs.Note.Look;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Snapshot.Range;
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+
+/// How far the followers have copied, and what that means for the records.
+final class ReplicationRule implements SignRule {
+    @Override
+    public void ofReplica(ShownReplica replica, Notes notes) {
+        ReplicaView log = replica.log();
+        Replication replication = replica.replication();
+        PartitionView partition = replica.partition();
+        if (replication.isStopped(replica.node()) && notes.explains(Term.FOLLOWER)) {
+            notes.add(
+                    replica.note(
+                            Sign.BARRIER,
+                            Ink.WARNING_TEXT,
+                            Look.FILLED_PILL,
+                            say("copying stopped"),
+                            say("stopped")));
+        }
+        if (replica.isUp()
+                && !notes.content()
+                        .snapshot()
+                        .throttling()
+                        .of(partition, replica.node())
+                        .isEmpty()) {
+            notes.add(
+                    replica.note(
+                            Sign.THROTTLED,
+                            Ink.WARNING_TEXT,
+                            Look.FILLED_PILL,
+                            say("copies slowly: throttled"),
+                            say("throttled")));
+        }
+        placeInList(replica, notes);
+        if (log == null) {
+            return;
+        }
+        Range missing = replication.missing(log);
+        if (missing.size() > 0) {
+            notes.add(
+                    replica.note(
+                                    Sign.BEHIND,
+                                    Ink.WARNING_TEXT,
+                                    Look.STRONG,
+                                    say("%s behind", grouped(missing.size())))
+                            .after(missing));
+        }
+        if (replica.isLeader() && replica.isUp()) {
+            frame(
+                    replica,
+                    notes,
+                    Sign.COMMITTED_RECORDS,
+                    Ink.GOOD_TEXT,
+                    new Range(log.logStartOffset(), log.highWatermark()),
+                    say("committed: can be read"),
+                    say("committed"));
+            frame(
+                    replica,
+                    notes,
+                    Sign.UNCOMMITTED_RECORDS,
+                    Ink.WARNING_TEXT,
+                    new Range(log.highWatermark(), log.logEndOffset()),
+                    say("written, but nobody can read yet"),
+                    say("not committed"));
+        }
+        Range copied = partition.past().caughtUp().get(replica.node());
+        if (copied != null
+                && copied.to() <= log.logEndOffset()
+                && partition.isr().contains(replica.node())) {
+            frame(
+                    replica,
+                    notes,
+                    Sign.CAUGHT_UP,
+                    Ink.GOOD_TEXT,
+                    copied,
+                    say("copied: in sync again"),
+                    say("copied"));
+        }
+    }
+
+    private static void frame(
+            ShownReplica replica, Notes notes, Sign sign, Ink ink, Range offsets, String... forms) {
+        if (offsets.size() > 0) {
+            notes.addIfNamed(
+                    replica.note(sign, ink, Look.FRAME, forms).over(offsets.from(), offsets.to()));
+        }
+    }
+
+    private static void placeInList(ShownReplica replica, Notes notes) {
+        PartitionView partition = replica.partition();
+        StageContent content = notes.content();
+        SignMeaning listed = SignMeaning.of(Sign.REPLICA_LIST, Ink.ACCENT, replica.subject());
+        if (notes.explains(Term.REASSIGNMENT) && partition.adding().contains(replica.node())) {
+            notes.add(replica.note("arriving", listed, Look.FILLED_PILL, say("arriving")));
+        }
+        if (notes.explains(Term.REASSIGNMENT) && partition.removing().contains(replica.node())) {
+            notes.add(replica.note("leaving", listed, Look.PILL, say("leaving")));
+        }
+        boolean isAboutOrder =
+                content.isFocused()
+                        ? content.options().refersTo(listed) && !replica.replication().hasRacks()
+                        : content.options().isLesson() && content.partitions().size() == 1;
+        if (partition.preferredLeader() == replica.node()
+                && partition.replicas().size() > 1
+                && notes.explains(Term.PREFERRED_LEADER)
+                && isAboutOrder) {
+            notes.add(
+                    replica.note(
+                            "preferred",
+                            listed,
+                            Look.PILL,
+                            say("preferred leader"),
+                            say("preferred")));
+        }
+    }
+}

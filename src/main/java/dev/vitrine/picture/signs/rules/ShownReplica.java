@@ -1,0 +1,101 @@
+package dev.vitrine.picture.signs.rules;
+
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.picture.logs.Cell;
+import dev.vitrine.picture.logs.LogRow;
+import dev.vitrine.picture.scene.GroupReaders;
+import dev.vitrine.picture.scene.Readings;
+import dev.vitrine.picture.scene.RecordContents;
+import dev.vitrine.picture.scene.Replication;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.picture.signs.Note;
+import dev.vitrine.picture.signs.Note.Look;
+import dev.vitrine.projection.snapshot.Snapshot.GroupView;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.projection.snapshot.Subject;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+
+/// A replica as the stage shows it, for a [SignRule].
+///
+/// @param row null if no records are shown
+/// @param all the cells that are shown, with truncated ones
+record ShownReplica(Replication replication, int node, @Nullable LogRow row, List<Cell> all) {
+    PartitionView partition() {
+        return replication.partition();
+    }
+
+    TopicPartition id() {
+        return partition().id();
+    }
+
+    /// Null if the broker has none yet.
+    @Nullable ReplicaView log() {
+        return partition().log(node);
+    }
+
+    boolean isUp() {
+        return replication.content().isUp(node);
+    }
+
+    boolean isLeader() {
+        return partition().leader() == node;
+    }
+
+    /// Whether notes about the whole partition stand here: at the leader, or else at the preferred
+    /// one.
+    boolean standsForPartition() {
+        return node
+                == (partition().isOffline() ? partition().preferredLeader() : partition().leader());
+    }
+
+    Subject subject() {
+        return replication.replica(node);
+    }
+
+    /// The cells that readers get: those of the leader, without truncated ones.
+    List<Cell> cells() {
+        return isLeader() ? all.stream().filter(cell -> cell.ghost() == null).toList() : List.of();
+    }
+
+    /// @param forms the longest first
+    Note note(Sign sign, Ink ink, Look look, String... forms) {
+        return note(sign.word(), SignMeaning.of(sign, ink, subject()), look, forms);
+    }
+
+    /// @param what begins the id
+    Note note(String what, SignMeaning meaning, Look look, String... forms) {
+        return Note.of(what + "-" + id() + "@" + node, look, meaning, forms);
+    }
+
+    /// What each group that matters in the step has done with the cells.
+    List<Readings> readings(RecordContents contents) {
+        return groupsOfStep().stream().map(group -> readings(group, contents)).toList();
+    }
+
+    /// Those of [#groups] that matter in the step.
+    List<GroupView> groupsOfStep() {
+        return groups().stream()
+                .filter(group -> !replication.content().isBesideThePoint(group, id()))
+                .toList();
+    }
+
+    /// The consumer groups that read the cells.
+    List<GroupView> groups() {
+        return cells().isEmpty()
+                ? List.of()
+                : replication.content().readingGroups().shown(id()).stream()
+                        .filter(group -> !group.isShared())
+                        .toList();
+    }
+
+    Readings readings(GroupView group, RecordContents contents) {
+        return new Readings(
+                new GroupReaders(replication.content(), contents).of(group, id()), cells());
+    }
+}

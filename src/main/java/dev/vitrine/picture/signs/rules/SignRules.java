@@ -1,0 +1,82 @@
+package dev.vitrine.picture.signs.rules;
+
+import dev.vitrine.picture.logs.Cell;
+import dev.vitrine.picture.logs.LogRow;
+import dev.vitrine.picture.scene.RecordContents;
+import dev.vitrine.picture.scene.Replication;
+import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.picture.signs.Note;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Snapshot.NodeView;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Subject;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.function.BiConsumer;
+
+/// Asks all rules for their notes. The most important ones come first.
+public record SignRules(StageContent content, RecordContents contents) {
+    private static final List<SignRule> ALL =
+            List.of(
+                    new LossRule(),
+                    new ReplicationRule(),
+                    new ElectionRule(),
+                    new RecordRule(),
+                    new DeliveryRule(),
+                    new KeyRule(),
+                    new ReadingRule(),
+                    new ProgressRule(),
+                    new BatchRule(),
+                    new CleanupRule(),
+                    new StorageRule(),
+                    new ShareRule(),
+                    new RightsRule(),
+                    new TopicRule(),
+                    new AddressRule(),
+                    new ObstacleRule());
+
+    /// @param row null if no records are shown
+    /// @param cells those that are shown
+    public List<Note> ofReplica(
+            PartitionView partition, int node, @Nullable LogRow row, List<Cell> cells) {
+        ShownReplica replica =
+                new ShownReplica(new Replication(content, partition), node, row, cells);
+        return ask((rule, notes) -> rule.ofReplica(replica, notes));
+    }
+
+    public List<Note> ofBroker(NodeView broker) {
+        return ask((rule, notes) -> rule.ofBroker(broker, notes));
+    }
+
+    public List<Note> ofClient(ClientView client) {
+        return ask((rule, notes) -> rule.ofClient(client, notes));
+    }
+
+    /// What a text refers to and the lanes had no room for.
+    ///
+    /// @param drawn the elements of the lanes and cards
+    public List<Note> besideLanes(ClientView client, List<DrawnElement> drawn) {
+        Notes notes = new Notes(content, contents);
+        ObstacleRule.all(client, notes);
+        Subject subject = new Subject.OfClient(client.name());
+        return notes.all().stream()
+                .filter(Note::isNamed)
+                .filter(note ->
+                        drawn.stream()
+                                .noneMatch(each ->
+                                        each.value() instanceof SignMeaning other
+                                                && other.sign() == note.meaning().sign()
+                                                && other.isAbout(subject)))
+                .toList();
+    }
+
+    private List<Note> ask(BiConsumer<SignRule, Notes> question) {
+        Notes notes = new Notes(content, contents);
+        ALL.forEach(rule -> question.accept(rule, notes));
+        return notes.all();
+    }
+}

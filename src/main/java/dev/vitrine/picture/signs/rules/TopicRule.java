@@ -1,0 +1,196 @@
+package dev.vitrine.picture.signs.rules;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.picture.signs.Note;
+import dev.vitrine.picture.signs.Note.Look;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.projection.snapshot.Snapshot.NodeView;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Snapshot.TopicView;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.projection.snapshot.TopicCreation;
+
+import java.util.List;
+
+/// Where a topic comes from, what it lacks, and how its records are spread. That would be true in
+/// many steps, so each note waits for a text.
+final class TopicRule implements SignRule {
+    @Override
+    public void ofReplica(ShownReplica replica, Notes notes) {
+        StageContent content = notes.content();
+        TopicView topic = content.snapshot().topic(replica.id().topic());
+        if (topic == null
+                || !replica.standsForPartition()
+                || content.options().references().isEmpty()) {
+            return;
+        }
+        if (replica.id().partition() == 0) {
+            ofTopic(replica, topic.name(), notes);
+        }
+        long own = replica.partition().logEnd();
+        long all = topic.partitions().stream().mapToLong(PartitionView::logEnd).sum();
+        if (all > 0) {
+            // It got clearly more records than all others together.
+            boolean isHot = topic.partitions().size() > 1 && own > all - own + 1;
+            notes.addIfNamed(
+                    replica.note(
+                            Sign.SHARE,
+                            isHot ? Ink.WARNING_TEXT : Ink.ACCENT,
+                            isHot ? Look.FILLED_PILL : Look.PILL,
+                            say("got %s of %s {record|records}", own, all),
+                            say("%s of %s", own, all),
+                            own + "/" + all));
+        }
+        // Partitions are added at the end, so an empty one before records is an old one.
+        if (topic.partitions().stream()
+                .skip(replica.id().partition())
+                .allMatch(each -> each.logEnd() == 0)) {
+            pill(
+                    replica,
+                    notes,
+                    Sign.NOTHING_MOVED,
+                    Ink.ACCENT,
+                    say("empty: old records do not move here"),
+                    say("nothing moved"),
+                    say("empty"));
+        }
+    }
+
+    private static void ofTopic(ShownReplica replica, String topic, Notes notes) {
+        Snapshot snapshot = notes.content().snapshot();
+        TopicCreation creation = snapshot.diagnostics().topicCreation();
+        if (creation.automatic().contains(topic)) {
+            pill(
+                    replica,
+                    notes,
+                    Sign.NEW_TOPIC,
+                    Ink.WARNING_TEXT,
+                    say("Kafka created the topic “%s” by itself", topic),
+                    say("Kafka created “%s”", topic),
+                    say("created"));
+        } else if (creation.requested().contains(topic)) {
+            pill(
+                    replica,
+                    notes,
+                    Sign.NEW_TOPIC,
+                    Ink.GOOD_TEXT,
+                    say("the topic “%s” is created", topic),
+                    say("new topic “%s”", topic),
+                    say("created"));
+        }
+        boolean isRead =
+                snapshot.clients().stream()
+                        .filter(client -> client.isHere() && client.consumes())
+                        .anyMatch(client -> !client.inApp() || client.topics().contains(topic));
+        if (!isRead) {
+            pill(
+                    replica,
+                    notes,
+                    Sign.UNREAD_TOPIC,
+                    Ink.WARNING_TEXT,
+                    say("nobody reads the topic “%s”", topic),
+                    say("nobody reads “%s”", topic),
+                    say("nobody reads"),
+                    say("unread"));
+        }
+        if (replica.partition().replicas().size() == 1 && replica.isUp()) {
+            pill(
+                    replica,
+                    notes,
+                    Sign.ONLY_REPLICA,
+                    Ink.WARNING_TEXT,
+                    say("the only replica of %s", replica.id()),
+                    say("only replica"),
+                    say("1 replica"));
+        } else if (replica.partition().replicas().size() == 1) {
+            pill(
+                    replica,
+                    notes,
+                    Sign.ONLY_REPLICA,
+                    Ink.DANGER_TEXT,
+                    say("the only replica: nobody can use %s", replica.id()),
+                    say("only replica"),
+                    say("1 replica"));
+        }
+    }
+
+    private static void pill(
+            ShownReplica replica, Notes notes, Sign sign, Ink ink, String... forms) {
+        notes.addIfNamed(replica.note(sign, ink, Look.FILLED_PILL, forms));
+    }
+
+    @Override
+    public void ofBroker(NodeView broker, Notes notes) {
+        StageContent content = notes.content();
+        if (content.rowsOn(broker.id()).isEmpty()) {
+            pill(
+                    broker,
+                    notes,
+                    Sign.NO_REPLICA,
+                    Ink.WARNING_TEXT,
+                    noReplica(content),
+                    say("has no replica"),
+                    say("empty"));
+        } else if (content.partitions().size() > 1) {
+            content.partitions().stream()
+                    .filter(each -> !each.replicas().contains(broker.id()))
+                    .limit(1)
+                    .forEach(each ->
+                            pill(
+                                    broker,
+                                    notes,
+                                    Sign.NO_REPLICA,
+                                    Ink.WARNING_TEXT,
+                                    say("has no replica of %s", each.id()),
+                                    say("has no replica")));
+        }
+        if (!broker.isUp()) {
+            return;
+        }
+        if (content.snapshot().diagnostics().topicCreation().switchedOff().contains(broker.id())) {
+            pill(
+                    broker,
+                    notes,
+                    Sign.AUTO_CREATE,
+                    Ink.GOOD_TEXT,
+                    say("creates no topics by itself"),
+                    say("creates no topics"),
+                    say("creates none"));
+        } else {
+            pill(
+                    broker,
+                    notes,
+                    Sign.AUTO_CREATE,
+                    Ink.WARNING_TEXT,
+                    say("creates topics by itself"),
+                    say("creates topics"),
+                    say("creates"));
+        }
+        if (content.snapshot().transactions().stream()
+                .anyMatch(each -> each.coordinator() == broker.id())) {
+            pill(broker, notes, Sign.COORDINATOR, Ink.ACCENT, say("transaction coordinator"));
+        }
+    }
+
+    private static String noReplica(StageContent content) {
+        if (content.partitions().size() != 1) {
+            return say("has no replica");
+        }
+        PartitionView only = content.partitions().getFirst();
+        List<Integer> down = only.replicas().stream().filter(node -> !content.isUp(node)).toList();
+        return down.size() == 1
+                ? say("gets no replica: Kafka waits for broker %s", down.getFirst())
+                : say("has no replica of %s", only.id());
+    }
+
+    private static void pill(NodeView broker, Notes notes, Sign sign, Ink ink, String... forms) {
+        SignMeaning meaning = SignMeaning.of(sign, ink, new Subject.OfNode(broker.id()));
+        notes.addIfNamed(
+                Note.of(sign.word() + "-" + broker.id(), Look.FILLED_PILL, meaning, forms));
+    }
+}

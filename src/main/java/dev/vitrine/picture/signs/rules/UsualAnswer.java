@@ -1,0 +1,93 @@
+package dev.vitrine.picture.signs.rules;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.picture.scene.Replication;
+import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.picture.signs.Note;
+import dev.vitrine.projection.snapshot.Delivery;
+import dev.vitrine.projection.snapshot.Delivery.Attempt;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Snapshot.Produced;
+import dev.vitrine.projection.snapshot.Subject;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// The answer of a request that took the usual way: "stored", "no answer yet", or with acks=0
+/// "wants no answer". A producer with a rate has none, because it would flicker.
+public final class UsualAnswer {
+    private UsualAnswer() {}
+
+    /// On a focused stage only waiting is news.
+    public static Optional<Note> of(StageContent content, ClientView producer) {
+        Delivery delivery = producer.delivery();
+        Produced totals = producer.produced();
+
+        if (totals == null || producer.settings().containsKey("rate")) {
+            return Optional.empty();
+        }
+        long lingering = delivery.batching().lingeringRecords();
+        boolean waits = totals.pending() > lingering;
+        if (!waits && lingering > 0) {
+            // The last answer was for other records.
+            return Optional.empty();
+        }
+        Delivery.Result wanted = waits ? Delivery.Result.WAITING : Delivery.Result.STORED;
+        List<Subject> about = new ArrayList<>();
+        for (Attempt each : delivery.attempts()) {
+            if (each.result() == wanted) {
+                each.partitions().stream()
+                        .filter(id -> stillLeads(content, each.node(), id))
+                        .map(id -> new Subject.OfReplica(id.topic(), id.partition(), each.node()))
+                        .forEach(about::add);
+            }
+        }
+        boolean getsNone = producer.asksForNoAnswer();
+        if (getsNone ? totals.sent() == 0 : (about.isEmpty() || (!waits && delivery.hasFailed()))) {
+            return Optional.empty();
+        }
+        about.add(new Subject.OfClient(producer.name()));
+
+        boolean isStored = !waits && !getsNone;
+        if (isStored
+                && wouldBeRefused(content, producer)
+                && !content.options().refersTo(Sign.ANSWER, about.getLast())) {
+            return Optional.empty();
+        }
+        String text =
+                getsNone ? say("wants no answer") : waits ? say("no answer yet") : say("stored");
+        Ink ink = getsNone ? Ink.MUTED : waits ? Ink.WARNING_TEXT : Ink.GOOD_TEXT;
+        Note note =
+                Note.of(
+                        "answer-" + producer.name(),
+                        isStored ? Note.Look.FILLED_PILL : Note.Look.PILL,
+                        new SignMeaning(Sign.ANSWER, List.copyOf(about), null, ink),
+                        text,
+                        isStored ? say("OK") : text);
+        return Optional.of(content.marked(note))
+                .filter(it ->
+                        (waits || it.isNamed() || !content.isFocused())
+                                && !content.isOnItsWay(producer.name()));
+    }
+
+    /// Beside too few in-sync replicas an old "stored" would look like the answer of now.
+    private static boolean wouldBeRefused(StageContent content, ClientView producer) {
+        return !"1".equals(producer.settings().get("acks"))
+                && content.partitions().stream()
+                        .filter(each -> each.id().topic().equals(producer.topic()))
+                        .anyMatch(each -> new Replication(content, each).hasTooFew());
+    }
+
+    /// The line goes to the leader, so it must not show the answer of another broker.
+    private static boolean stillLeads(StageContent content, int node, TopicPartition id) {
+        PartitionView partition = content.snapshot().partition(id.topic(), id.partition());
+        return partition != null && partition.leader() == node;
+    }
+}

@@ -1,0 +1,18 @@
+package dev.vitrine.picture.words;
+
+import dev.vitrine.projection.snapshot.Snapshot.Severity;
+
+/// A name with a value.
+///
+/// @param value the main value
+/// @param more text beside it; may be empty
+/// @param severity of `more`
+public record Detail(String name, String value, String more, Severity severity) {
+    public static Detail of(String name, String value) {
+        return new Detail(name, value, "", Severity.PLAIN);
+    }
+
+    public static Detail of(String name, String value, String more) {
+        return new Detail(name, value, more, Severity.PLAIN);
+    }
+}

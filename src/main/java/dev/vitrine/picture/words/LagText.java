@@ -1,0 +1,52 @@
+package dev.vitrine.picture.words;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.picture.shapes.NumberFormats;
+import dev.vitrine.projection.snapshot.Snapshot.Lag;
+
+import java.util.List;
+
+/// A group's lag as text. It is unknown without a commit, because then `auto.offset.reset` of the
+/// client decides where the group starts.
+public final class LagText {
+    private static final String UNKNOWN = "–";
+
+    private LagText() {}
+
+    /// `12`; `12+` when some partitions have records but no commit; `–` when nothing is committed.
+    public static String total(List<Lag> lags) {
+        long total = Lag.total(lags);
+        return number(total) + (total == Lag.UNKNOWN || uncommitted(lags) == 0 ? "" : "+");
+    }
+
+    /// What is missing in the total: `no offset committed yet`; empty for nothing.
+    public static String missing(List<Lag> lags) {
+        long uncommitted = uncommitted(lags);
+        if (Lag.total(lags) == Lag.UNKNOWN) {
+            return say("no offset committed yet");
+        }
+        return uncommitted == 0
+                ? ""
+                : say(
+                        "no offset committed for %s {partition|partitions}",
+                        NumberFormats.grouped(uncommitted));
+    }
+
+    /// `lag 12`, `lag –, no offset committed yet`
+    public static String line(List<Lag> lags) {
+        String missing = missing(lags);
+        return say("lag %s", total(lags)) + (missing.isEmpty() ? "" : ", " + missing);
+    }
+
+    /// A partition's lag, or an offset: `12`, `–`.
+    public static String number(long lag) {
+        return lag == Lag.UNKNOWN ? UNKNOWN : NumberFormats.grouped(lag);
+    }
+
+    private static long uncommitted(List<Lag> lags) {
+        return lags.stream()
+                .filter(lag -> lag.lag() == Lag.UNKNOWN && lag.highWatermark() > 0)
+                .count();
+    }
+}

@@ -1,0 +1,93 @@
+package dev.vitrine.picture.words;
+
+import static dev.vitrine.picture.shapes.NumberFormats.grouped;
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.projection.snapshot.OutsideClient;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.TransactionView;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// What the brokers have seen of an outside client, in words for its card, its tip and the
+/// inspector.
+public record OutsideClientText(ClientView client, OutsideClient seen) {
+    /// Its library with the version, the longest text first; none if it has not named one. The
+    /// short texts have the name of the package that a student installs.
+    public List<String> library() {
+        if (client.software().isEmpty()) {
+            return List.of();
+        }
+        String own = client.software().replaceFirst("-rdkafka-.*", "");
+        return List.of(
+                own,
+                own.replace("apache-kafka-java", "kafka-clients")
+                        .replaceAll("^confluent-kafka-\\S+", "confluent-kafka"));
+    }
+
+    /// Recordings up to version 8 have neither acks nor the number of written records.
+    public boolean hasWritten() {
+        return !seen.acks().isEmpty();
+    }
+
+    public boolean hasRead() {
+        return !seen.reads().isEmpty();
+    }
+
+    /// With acks=0 no broker says what it stored.
+    public String written() {
+        return say(seen.acks().equals("0") ? "sent %s" : "wrote %s", grouped(seen.written()));
+    }
+
+    public String read() {
+        return say("has fetched %s", grouped(seen.read()));
+    }
+
+    /// The state of its newest transaction.
+    public String transaction(Snapshot snapshot) {
+        if (seen.transactionalId().isEmpty()) {
+            return say("no transaction");
+        }
+        return snapshot.transactions().stream()
+                .filter(each -> each.transactionalId().equals(seen.transactionalId()))
+                .findFirst()
+                .map(OutsideClientText::state)
+                .orElse(say("no transaction yet"));
+    }
+
+    private static String state(TransactionView transaction) {
+        return switch (transaction.state()) {
+            case EMPTY -> say("no transaction yet");
+            case ONGOING -> say("transaction open");
+            case PREPARE_COMMIT, COMPLETE_COMMIT -> say("transaction committed");
+            case PREPARE_ABORT, COMPLETE_ABORT -> say("transaction aborted");
+        };
+    }
+
+    /// All that is known, with nothing shortened.
+    public List<Detail> details() {
+        List<Detail> details = new ArrayList<>();
+        if (!seen.clientId().equals(client.name())) {
+            details.add(Detail.of("client.id", seen.clientId()));
+        }
+        if (!seen.writes().isEmpty()) {
+            details.add(Detail.of(say("Writes to"), String.join(", ", seen.writes())));
+        }
+        if (hasWritten()) {
+            String label = say(seen.acks().equals("0") ? "Unconfirmed" : "Acknowledged");
+            details.add(Detail.of(label, grouped(seen.written())));
+            details.add(Detail.of("acks", seen.acks()));
+            details.add(Detail.of("idempotence", seen.isIdempotent() ? "on" : "off"));
+        }
+        if (!seen.transactionalId().isEmpty()) {
+            details.add(Detail.of("transactional.id", seen.transactionalId()));
+        }
+        if (hasRead()) {
+            details.add(Detail.of(say("Reads from"), String.join(", ", seen.reads())));
+            details.add(Detail.of(say("Fetched"), grouped(seen.read())));
+        }
+        return details;
+    }
+}

@@ -1,0 +1,199 @@
+package dev.vitrine.picture.words;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.AnswerResult;
+import dev.vitrine.lesson.OutputSpot;
+import dev.vitrine.lesson.Question;
+import dev.vitrine.lesson.Spot;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.projection.snapshot.Snapshot.NodeView;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.tools.OutputValue;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.stream.IntStream;
+
+/// A question and, after it is answered, its result.
+///
+/// @param choices empty when the answer is a number
+/// @param offsets those that the student can click when that number is an offset
+/// @param given the student's answer; null before
+/// @param right the right answer; null before it is shown
+/// @param because the right answer as text; empty before
+/// @param votes of the class in a lecture; null when one student answers
+public record ShownQuestion(
+        String text,
+        List<Choice> choices,
+        List<Spot> offsets,
+        @Nullable Long given,
+        @Nullable Long right,
+        String because,
+        @Nullable Votes votes) {
+    /// @param value index of the choice, or a broker's id
+    /// @param thing an item of the stage that chooses this when clicked; null for none
+    /// @param offset in the partition that is the thing, or [Spot#WHOLE]
+    /// @param output a value in the output of a command that chooses this; null for none
+    public record Choice(
+            String text,
+            long value,
+            @Nullable Subject thing,
+            long offset,
+            @Nullable OutputSpot output) {
+        public Choice(String text, long value, @Nullable Subject thing) {
+            this(text, value, thing, Spot.WHOLE, null);
+        }
+
+        /// Whether a click on this item, or on a part of it, chooses this. A replica does not
+        /// choose its broker, because the student may want to inspect it first.
+        public boolean isChosenBy(Subject clicked) {
+            if (thing == null || offset != Spot.WHOLE) {
+                return false;
+            }
+            return switch (clicked) {
+                case Subject.OfReplica(String topic, int partition, int _) ->
+                        thing.equals(new Subject.OfPartition(topic, partition))
+                                || thing.equals(new Subject.OfTopic(topic));
+                case Subject.OfPartition(String topic, int _) ->
+                        thing.equals(clicked) || thing.equals(new Subject.OfTopic(topic));
+                case Subject.OfMember(String group, String _) ->
+                        thing.equals(new Subject.OfGroup(group));
+                case Subject.OfNode _,
+                        Subject.OfTopic _,
+                        Subject.OfClient _,
+                        Subject.OfGroup _,
+                        Subject.OfMessage _,
+                        Subject.OfFrame _,
+                        Subject.OfCluster _ ->
+                        thing.equals(clicked);
+            };
+        }
+    }
+
+    public static ShownQuestion of(String text, List<Choice> choices) {
+        return new ShownQuestion(text, List.copyOf(choices), List.of(), null, null, "", null);
+    }
+
+    /// @param cluster has the brokers to choose from
+    public static ShownQuestion of(Question question, Snapshot cluster) {
+        List<Choice> choices =
+                switch (question) {
+                    case Question.OfChoice(String _, var offered) ->
+                            IntStream.range(0, offered.size())
+                                    .mapToObj(i -> choice(offered.get(i), i))
+                                    .toList();
+                    case Question.OfNumber _ -> List.of();
+                    case Question.OfBroker _ ->
+                            cluster.nodes().stream()
+                                    .filter(NodeView::broker)
+                                    .map(node -> broker(node.id()))
+                                    .toList();
+                };
+        List<Spot> offsets =
+                question instanceof Question.OfNumber number ? number.offsets() : List.of();
+        return new ShownQuestion(question.text(), choices, offsets, null, null, "", null);
+    }
+
+    private static Choice choice(Question.Choice offered, int index) {
+        Spot spot = offered.place() == null ? null : offered.place().spot();
+        return spot == null
+                ? new Choice(offered.text(), index, null, Spot.WHOLE, offered.output())
+                : new Choice(offered.text(), index, spot.thing(), spot.offset(), null);
+    }
+
+    /// The places on the stage that the student can click, by the answer that they give.
+    public Map<Long, Spot> spots() {
+        Map<Long, Spot> spots = new LinkedHashMap<>();
+        offsets.forEach(spot -> spots.put(spot.offset(), spot));
+        for (Choice choice : choices) {
+            if (choice.thing != null) {
+                spots.put(choice.value, new Spot(choice.thing, choice.offset));
+            }
+        }
+        return spots;
+    }
+
+    private static Choice broker(int id) {
+        return new Choice(say("Broker %d", id), id, new Subject.OfNode(id));
+    }
+
+    public ShownQuestion answer(long answer) {
+        return new ShownQuestion(text, choices, offsets, answer, right, because, votes);
+    }
+
+    public ShownQuestion reveal(long answer, String words) {
+        return new ShownQuestion(text, choices, offsets, given, answer, words, votes);
+    }
+
+    public ShownQuestion reveal(AnswerResult verdict) {
+        boolean isBroker = verdict.question() instanceof Question.OfBroker;
+        String words = isBroker ? say("Broker %d", verdict.right()) : verdict.text();
+        return reveal(verdict.right(), words);
+    }
+
+    public ShownQuestion with(@Nullable Votes others) {
+        return new ShownQuestion(text, choices, offsets, given, right, because, others);
+    }
+
+    /// Ends the vote. The answer with the most votes is that of the class.
+    public ShownQuestion endVote() {
+        if (votes == null) {
+            return this;
+        }
+        ShownQuestion ended = with(votes.close());
+        OptionalLong chosen = votes.mostChosen();
+        return chosen.isPresent() ? ended.answer(chosen.getAsLong()) : ended;
+    }
+
+    public boolean waits() {
+        return given == null && right == null && (votes == null || votes.isOpen());
+    }
+
+    /// The answer that a click on an item of the stage gives; empty for none.
+    public OptionalLong answerBy(Subject clicked) {
+        return choices.stream()
+                .filter(choice -> choice.isChosenBy(clicked))
+                .mapToLong(Choice::value)
+                .findFirst();
+    }
+
+    /// The answer that a click on a value in the output of a command gives; empty for none.
+    public OptionalLong answerBy(OutputValue clicked) {
+        return choices.stream()
+                .filter(choice -> choice.output != null && choice.output.is(clicked))
+                .mapToLong(Choice::value)
+                .findFirst();
+    }
+
+    /// Whether the student is to find the answer in the output of a command now.
+    public boolean waitsForOutput() {
+        return waits() && choices.stream().anyMatch(choice -> choice.output != null);
+    }
+
+    /// The answer that a click on one of the [#spots] gives, from 0; empty if none waits for it.
+    public OptionalLong answerAt(int spot) {
+        return spots().keySet().stream()
+                .skip(spot)
+                .filter(_ -> waits())
+                .mapToLong(Long::longValue)
+                .findFirst();
+    }
+
+    /// What the student reads when the right answer is known.
+    public String verdict() {
+        return say(
+                given == null
+                        ? "The right answer: %s"
+                        : isRight() ? "Right: %s" : "Not quite. Right answer: %s",
+                because);
+    }
+
+    public boolean isRight() {
+        return given != null && given.equals(right);
+    }
+}

@@ -1,0 +1,2 @@
+/// Texts that the pictures share with the panels.
+package dev.vitrine.picture.words;

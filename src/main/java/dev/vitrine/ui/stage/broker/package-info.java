@@ -1,3 +1,0 @@
-/// A broker's card. [BrokerCards] draws it, with a [CardHeader] and with [CardRows] or
-/// [RecordRows].
-package dev.vitrine.ui.stage.broker;

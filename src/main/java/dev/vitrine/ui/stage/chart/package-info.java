@@ -1,3 +1,0 @@
-/// Pictures that take the whole stage: the rebalances of [GroupsSideBySide], and the
-/// [StreamsPicture].
-package dev.vitrine.ui.stage.chart;

@@ -1,4 +1,0 @@
-/// The cards of producers and consumers. [ClientColumns] draws them at the sides, in the
-/// [ColumnPlaces] that [KeptRooms] asks for. [ClientSummary] makes a [ClientCard] from what its
-/// program knows, and [GroupFrame] surrounds a group's cards.
-package dev.vitrine.ui.stage.client;

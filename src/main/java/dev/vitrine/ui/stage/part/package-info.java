@@ -1,3 +1,0 @@
-/// What the cards of brokers and clients are made of: [CardPart], [CardBadge], [Countdown], buttons
-/// and tips.
-package dev.vitrine.ui.stage.part;

@@ -1,0 +1,78 @@
+package dev.vitrine.picture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.vitrine.picture.scene.ZoomLevel;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.DrawingInput;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.RecordHighlight;
+import dev.vitrine.ui.Fx;
+import dev.vitrine.ui.draw.DrawingView;
+import dev.vitrine.ui.draw.FontMeasure;
+import dev.vitrine.ui.gallery.Exhibit;
+import dev.vitrine.ui.theme.Theme;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/// Requests move with every frame; what is read is drawn anew less often.
+class StageRateTest {
+    private static final Exhibit HEALTHY = Stages.exhibit("healthy");
+    private static final Exhibit KILLED = Stages.exhibit("leader-killed");
+
+    private final StageLayout stage = new StageLayout();
+
+    private Drawing draw(Exhibit exhibit, long laterMs, long frameMs) {
+        return Fx.on(() ->
+                stage.draw(
+                        new DrawingInput(
+                                exhibit.snapshot(),
+                                exhibit.nowMs() + laterMs,
+                                exhibit.width(),
+                                exhibit.height(),
+                                DrawingView.TRAVEL_MS,
+                                null,
+                                RecordHighlight.NONE,
+                                List.of(),
+                                Theme.DARK.palette(),
+                                frameMs),
+                        new FontMeasure()));
+    }
+
+    private static Map<String, Box> requests(Drawing drawing) {
+        return Stages.elements(drawing, DrawnElement.Role.MESSAGE).stream()
+                .collect(Collectors.toMap(DrawnElement::id, DrawnElement::bounds));
+    }
+
+    @Test
+    void requestsAreWhereTheyWouldBeInAPictureMadeAnew() {
+        draw(HEALTHY, 0, 1_000);
+        for (long ms = 10; ms < 40; ms += 10) {
+            Drawing later = draw(HEALTHY, ms, 1_000 + ms);
+            assertThat(requests(later))
+                    .isNotEmpty()
+                    .isEqualTo(
+                            requests(new StageRateTest().draw(HEALTHY, ms, DrawingInput.NO_PULSE)));
+        }
+    }
+
+    @Test
+    void whatIsReadWaitsForItsTimeAndNoLonger() {
+        draw(HEALTHY, 0, 1_000);
+        assertThat(Stages.element(draw(KILLED, 0, 1_099), "broker-2").state()).isEqualTo("RUNNING");
+        assertThat(Stages.element(draw(KILLED, 0, 1_100), "broker-2").state()).isEqualTo("KILLED");
+    }
+
+    @Test
+    void anotherLookIsDrawnAtOnce() {
+        draw(HEALTHY, 0, 1_000);
+        stage.choose(ZoomLevel.ROWS);
+        draw(KILLED, 0, 1_010);
+        assertThat(stage.level()).isEqualTo(ZoomLevel.ROWS);
+    }
+}
