@@ -6,6 +6,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyP
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
@@ -20,7 +21,9 @@ import com.tngtech.archunit.core.domain.properties.HasName;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
 
+import dev.vitrine.lesson.Lesson;
 import dev.vitrine.live.files.RetriedFiles;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.text.Message;
 
 import org.junit.jupiter.api.DynamicTest;
@@ -230,6 +233,38 @@ final class ArchitectureTest {
                         "it only computes shapes",
                         "javafx..",
                         "dev.vitrine.ui.."));
+    }
+
+    @Test
+    void noRuleAsksForItsFrame() {
+        String reason = "a sign has one rule, whatever the arrangement";
+        check(none("dev.vitrine.picture.signs..", reason, "dev.vitrine.picture.frames.."));
+        check(none("dev.vitrine.picture.scene..", reason, "dev.vitrine.picture.frames.."));
+        check(
+                noClasses()
+                        .that()
+                        .resideInAPackage("dev.vitrine.picture.signs..")
+                        .should()
+                        .accessTargetWhere(target(nameMatching("picture|isNarrow|opened")))
+                        .because(reason));
+    }
+
+    @Test
+    void theSceneIsImmutable() {
+        check(fields().that().areDeclaredIn(StageScene.class).should().beFinal());
+    }
+
+    @Test
+    void proseDoesNotChooseThePicture() {
+        check(
+                noClasses()
+                        .that()
+                        .resideInAPackage("dev.vitrine.picture..")
+                        .should()
+                        .accessTargetWhere(
+                                target(owner(name(Lesson.Step.class.getName())))
+                                        .and(target(nameMatching("narration|explanation"))))
+                        .because("a translation must get the same picture"));
     }
 
     @Test

@@ -131,6 +131,11 @@ record LessonExport(LessonLibrary library, CommandLine command) {
                     return Optional.empty();
                 }
                 if (outcome.passed()) {
+                    filming.page()
+                            .warnings()
+                            .forEach(each ->
+                                    command.getErr()
+                                            .println("warning: " + lesson.id() + ": " + each));
                     return Optional.of(writer.apply(filming.page(), handout.page().get()));
                 }
                 sayWhyNot(

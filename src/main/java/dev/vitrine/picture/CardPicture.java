@@ -12,9 +12,10 @@ import dev.vitrine.picture.logs.ReplicaRole;
 import dev.vitrine.picture.logs.Signs;
 import dev.vitrine.picture.scene.ClientColours;
 import dev.vitrine.picture.scene.RecordContents;
-import dev.vitrine.picture.scene.StageContent;
 import dev.vitrine.picture.scene.StageOptions;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.scene.StepNeeds;
+import dev.vitrine.picture.scene.Viewing;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawingBuilder;
@@ -83,7 +84,7 @@ public record CardPicture(Snapshot snapshot, RecordContents contents, StepNeeds 
 
     /// The partitions that the picture shows.
     public List<PartitionView> partitions() {
-        List<String> leftOut = content().leftOut().topics();
+        List<String> leftOut = scene().leftOut().topics();
         List<TopicView> topics =
                 snapshot.topics().stream()
                         .filter(topic -> !topic.internal() && !leftOut.contains(topic.name()))
@@ -105,9 +106,9 @@ public record CardPicture(Snapshot snapshot, RecordContents contents, StepNeeds 
         return all.subList(0, count);
     }
 
-    private StageContent content() {
-        return new StageContent(
-                snapshot, snapshot.atMs(), StageOptions.EXPLORE, needs, null, List.of());
+    private StageScene scene() {
+        return new StageScene(
+                snapshot, snapshot.atMs(), StageOptions.EXPLORE, needs, Viewing.STILL, List.of());
     }
 
     private static long end(PartitionView partition) {
@@ -132,9 +133,9 @@ public record CardPicture(Snapshot snapshot, RecordContents contents, StepNeeds 
     @Override
     public Drawing draw(DrawingInput input, TextMeasure measure) {
         DrawingBuilder drawing = new DrawingBuilder(measure);
-        StageContent content = content();
+        StageScene scene = scene();
         double height = input.height() - (words.isEmpty() ? 0 : WORDS_HEIGHT);
-        List<ClientView> clients = content.clients().stream().filter(ClientView::inApp).toList();
+        List<ClientView> clients = scene.clients().stream().filter(ClientView::inApp).toList();
         clients(
                 drawing,
                 clients.stream().filter(each -> each.produces() && !each.consumes()).toList(),
@@ -148,7 +149,7 @@ public record CardPicture(Snapshot snapshot, RecordContents contents, StepNeeds 
         logs(
                 drawing,
                 input,
-                content,
+                scene,
                 new Box(ClientIcon.WIDTH, 0, input.width() - 2 * ClientIcon.WIDTH, height));
         if (!words.isEmpty()) {
             double y = input.height() - DrawingBuilder.PILL_HEIGHT / 2;
@@ -171,7 +172,7 @@ public record CardPicture(Snapshot snapshot, RecordContents contents, StepNeeds 
                                 each.logs().stream()
                                         .anyMatch(log -> log.logEndOffset() < end(each)));
         return isBehind
-                        || content().clients().stream()
+                        || scene().clients().stream()
                                 .anyMatch(client -> client.inApp() && !client.isHere())
                 ? Ink.WARNING_TEXT
                 : Ink.ACCENT;
@@ -218,8 +219,8 @@ public record CardPicture(Snapshot snapshot, RecordContents contents, StepNeeds 
     }
 
     /// A pole at each committed offset.
-    private void poles(DrawingBuilder drawing, StageContent content, Row row, LogTrack track) {
-        for (GroupView group : content.groups()) {
+    private void poles(DrawingBuilder drawing, StageScene scene, Row row, LogTrack track) {
+        for (GroupView group : scene.groups()) {
             for (Lag lag : group.lags()) {
                 if (lag.id().equals(row.partition.id())
                         && row.partition.leader() == row.node.id()
@@ -244,7 +245,7 @@ public record CardPicture(Snapshot snapshot, RecordContents contents, StepNeeds 
         }
     }
 
-    private void logs(DrawingBuilder drawing, DrawingInput input, StageContent content, Box area) {
+    private void logs(DrawingBuilder drawing, DrawingInput input, StageScene scene, Box area) {
         List<List<Row>> cards = cards();
         int rows = cards.stream().mapToInt(List::size).sum();
         double padding = rows > 4 && cards.size() > 1 ? PADDING / 2 : PADDING;
@@ -275,14 +276,14 @@ public record CardPicture(Snapshot snapshot, RecordContents contents, StepNeeds 
                 Box box = new Box(area.x() + PADDING, y, width, height);
                 LogTrack track =
                         new LogTrack(drawing, input.palette(), box, window, ground, new Signs());
-                LogRow log = log(row, content);
+                LogRow log = log(row, scene);
                 if (row.log.logEndOffset() == 0) {
                     drawing.add(
                             new Shape.Plate(
                                     box,
                                     RADIUS / 2,
                                     Tint.mix(
-                                            Ink.hue(content.hue(row.partition.id())),
+                                            Ink.hue(scene.hue(row.partition.id())),
                                             EMPTY_LOG,
                                             ground),
                                     null,
@@ -290,7 +291,7 @@ public record CardPicture(Snapshot snapshot, RecordContents contents, StepNeeds 
                                     Shape.Dash.SOLID));
                 }
                 new LogDrawing(log, track).draw(RecordHighlight.NONE);
-                poles(drawing, content, row, track);
+                poles(drawing, scene, row, track);
                 y += height + ROW_GAP;
             }
             y = frame.bottom() + CARD_GAP;
@@ -326,7 +327,7 @@ public record CardPicture(Snapshot snapshot, RecordContents contents, StepNeeds 
         return ground;
     }
 
-    private LogRow log(Row row, StageContent content) {
+    private LogRow log(Row row, StageScene scene) {
         return new LogRow(
                 row.log,
                 ReplicaRole.of(row.node, row.partition),
@@ -334,7 +335,7 @@ public record CardPicture(Snapshot snapshot, RecordContents contents, StepNeeds 
                         ? row.log.highWatermark()
                         : LogRow.NEVER,
                 LogRow.NEVER,
-                content.hue(row.partition.id()),
+                scene.hue(row.partition.id()),
                 List.of(),
                 List.of(),
                 contents);

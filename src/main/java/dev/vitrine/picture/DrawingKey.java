@@ -190,12 +190,6 @@ record DrawingKey(
                 return 0;
             }
         }
-        for (Message message : now.messages()) {
-            long last = Math.max(message.atMs(), message.endedAtMs());
-            if (input.nowMs() - last <= input.travelMs()) {
-                return 0;
-            }
-        }
         return textsFreshMs(input);
     }
 

@@ -22,8 +22,8 @@ final class LastDrawing {
     /// and the brokers need the processor.
     private static final long LOADED_READ_MS = 250;
 
-    /// The same in a lesson while no record leaves or arrives, and no node changes.
-    private static final long LESSON_READ_MS = 250;
+    /// The same while no record arrives, and no node changes.
+    private static final long BETWEEN_ARRIVALS_MS = 250;
 
     /// The same while the cluster's time stands still. The ledger can change without an event.
     private static final long STANDING_MS_MAX = 2_000;
@@ -89,11 +89,12 @@ final class LastDrawing {
         if (age < READ_MS || (!isLesson && isRecent(input))) {
             return true;
         }
-        if (!isLesson || !waysNow.equals(ways) || !input.snapshot().nodes().equals(nodes)) {
+        if (!(isLesson ? waysNow.equals(ways) : waysNow.containsAll(ways))
+                || !input.snapshot().nodes().equals(nodes)) {
             return false;
         }
         if (!hasPartsOf(now)) {
-            return age < LESSON_READ_MS
+            return (age < BETWEEN_ARRIVALS_MS && (isLesson || !ways.isEmpty()))
                     || (!hasNews(input) && age < DrawingKey.textsFreshMs(input));
         }
         // The longer nothing has changed, the longer the next layout can wait.
@@ -102,10 +103,15 @@ final class LastDrawing {
                 : age < DrawingKey.textsFreshMs(input);
     }
 
-    /// Whether a new layout of free play should wait, also for records that have just been read.
-    boolean isRecent(DrawingInput input) {
+    /// Whether a new layout of free play should wait.
+    private boolean isRecent(DrawingInput input) {
         return !input.isStill()
                 && input.frameMs() - atFrameMs < (isUnderLoad ? LOADED_READ_MS : FREE_READ_MS);
+    }
+
+    /// Whether records that have just been read can wait for the layout that an arrival brings.
+    boolean mayPostponeRecords(DrawingInput input) {
+        return isRecent(input) || (!input.isStill() && !ways.isEmpty());
     }
 
     /// Whether a new layout must follow, also if no further snapshot comes.

@@ -10,26 +10,30 @@ import dev.vitrine.picture.frames.FlowStage;
 import dev.vitrine.picture.frames.GridStage;
 import dev.vitrine.picture.frames.Pins;
 import dev.vitrine.picture.frames.StageDrawing;
-import dev.vitrine.picture.frames.StageScene;
 import dev.vitrine.picture.frames.charts.GroupsSideBySide;
 import dev.vitrine.picture.frames.charts.StreamsPicture;
 import dev.vitrine.picture.frames.clients.ClientColumns;
+import dev.vitrine.picture.frames.clients.ClientSummary;
 import dev.vitrine.picture.frames.geometry.ExploredLevels;
 import dev.vitrine.picture.frames.geometry.StageGeometry;
 import dev.vitrine.picture.frames.grid.GridButton;
 import dev.vitrine.picture.frames.grid.GridFrame;
+import dev.vitrine.picture.frames.grid.GridModel;
 import dev.vitrine.picture.frames.parts.StageButton;
 import dev.vitrine.picture.frames.parts.TurnButtons;
 import dev.vitrine.picture.motion.StageMotion;
 import dev.vitrine.picture.motion.records.RecordDots;
+import dev.vitrine.picture.motion.timing.FreePlayPace;
 import dev.vitrine.picture.motion.timing.RecordFlow;
 import dev.vitrine.picture.scene.Highlight;
+import dev.vitrine.picture.scene.NamedRows;
 import dev.vitrine.picture.scene.Pulsing;
 import dev.vitrine.picture.scene.ReceivedRecords;
 import dev.vitrine.picture.scene.RecordContents;
-import dev.vitrine.picture.scene.StageContent;
 import dev.vitrine.picture.scene.StageOptions;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.scene.StepNeeds;
+import dev.vitrine.picture.scene.Viewing;
 import dev.vitrine.picture.scene.ZoomLevel;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawingBuilder;
@@ -39,7 +43,6 @@ import dev.vitrine.picture.shapes.DrawingSource.Gesture;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.Ink;
 import dev.vitrine.picture.shapes.NumberFormats;
-import dev.vitrine.picture.shapes.RecordHighlight;
 import dev.vitrine.picture.shapes.TextMeasure;
 import dev.vitrine.picture.shapes.TextStyle;
 import dev.vitrine.picture.shapes.Tint;
@@ -56,9 +59,8 @@ import java.util.OptionalLong;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Draws the stage: as the grid, or as the brokers' cards for one partition and for the signs that
-/// only cards have. It takes the closest [ZoomLevel] at which everything fits, or the one that the
-/// user chose.
+/// Draws the stage: as the grid, or as the brokers' cards for one partition or one broker. It takes
+/// the closest [ZoomLevel] at which everything fits, or the one that the user chose.
 public final class StageLayout implements DrawingSource {
     /// Pixels of the wheel per zoom step.
     private static final double WHEEL_STEP = 40;
@@ -66,13 +68,14 @@ public final class StageLayout implements DrawingSource {
     /// Pixels of the wheel per row of the grid.
     private static final double WHEEL_ROW = 14;
 
-    /// The grid scrolls, has all rows in view, has their records, or has the texts of the records.
-    private static final int GRID_DETAILS = 4;
+    /// The number of values of [GridFrame#detail].
+    private static final int GRID_DETAILS = 5;
 
     /// The height of a plain card of a client.
     private static final double BAND_MIN = 60;
 
     private final RecordFlow flow = new RecordFlow();
+    private final FreePlayPace pace = new FreePlayPace();
     private final StageMotion motion = new StageMotion();
     private final LastDrawing last = new LastDrawing();
     private StageOptions options = StageOptions.EXPLORE;
@@ -198,7 +201,7 @@ public final class StageLayout implements DrawingSource {
                 || (isExplored() && element.subject() != null);
     }
 
-    /// Delays the picture of a lesson, so that each effect follows its cause.
+    /// Delays the picture, so that each effect follows its cause.
     public RecordFlow flow() {
         return flow;
     }
@@ -238,7 +241,7 @@ public final class StageLayout implements DrawingSource {
         setNarrow(other.isNarrow);
     }
 
-    /// The state in the newest drawing. In a lesson it may be behind the cluster.
+    /// The state in the newest drawing. It may be behind the cluster.
     public Snapshot drawnSnapshot() {
         return drawnSnapshot;
     }
@@ -333,7 +336,10 @@ public final class StageLayout implements DrawingSource {
             pulsingEndMs = OptionalLong.of(Pulsing.endMs(frameMs));
             last.forget();
         }
-        if (!options.isLesson() || input.isStill()) {
+        if (!options.isLesson() && !pace.lets(input)) {
+            flow.reset();
+            return drawNow(input, measure);
+        } else if (input.isStill()) {
             return drawNow(input, measure);
         }
         Snapshot delayed = flow.at(input.snapshot(), contents::readsSince, frameMs);
@@ -341,7 +347,7 @@ public final class StageLayout implements DrawingSource {
             // No records travel there, so logs and counts change together.
             return drawNow(input, measure);
         }
-        if (shown == ZoomLevel.RECORDS || (shown == ZoomLevel.LANES && needs != null)) {
+        if (shown == ZoomLevel.RECORDS || needs != null) {
             RecordDots.want(contents, input.snapshot(), flow.ways());
         }
         return drawNow(input.with(delayed), measure);
@@ -350,14 +356,15 @@ public final class StageLayout implements DrawingSource {
     private Drawing drawNow(DrawingInput input, TextMeasure measure) {
         drawnSnapshot = input.snapshot();
         isWaiting = contents.ask();
-        if (contents.version() != drawnContents && (options.isLesson() || !last.isRecent(input))) {
+        if (contents.version() != drawnContents
+                && (options.isLesson() || !last.mayPostponeRecords(input))) {
             last.forget();
         }
         DrawingKey now = DrawingKey.of(input, chosen);
         StageDrawing lately = rested;
         boolean isStillSo = last.isStillSo(now, input);
         isBehind = contents.version() != drawnContents;
-        if (isStillSo && !isPulsing() && !motion.isMoving()) {
+        if (isStillSo && isAtRest && flow.ways().isEmpty() && !isPulsing() && !motion.isMoving()) {
             return drawn;
         }
         if (lately != null
@@ -370,18 +377,17 @@ public final class StageLayout implements DrawingSource {
             return drawn;
         }
         isBehind = false;
-        isAtRest = false;
+
         drawnContents = contents.version();
         drawn = drawn(input, measure);
+        isAtRest = !moves(input);
         isWaiting = contents.ask();
         last.remember(now, input, shown, flow.ways());
         return drawn;
     }
 
-    /// In free play requests travel all the time.
     private boolean moves(DrawingInput input) {
-        return !options.isLesson()
-                || motion.isMoving()
+        return motion.isMoving()
                 || isPulsing()
                 || !flow.ways().isEmpty()
                 || !input.snapshot().traffic().waiting().isEmpty()
@@ -397,14 +403,8 @@ public final class StageLayout implements DrawingSource {
                                 == null)) {
             opened = null;
         }
-        StageContent content =
-                new StageContent(
-                        input.snapshot(), input.nowMs(), options, needs, opened, flow.ways());
-        content.setStill(input.isStill());
-        pulsingEndMs.ifPresent(content::setPulsingEndMs);
-        content.setExplored(isExplored());
-        content.setNarrow(isNarrow);
-        if (content.brokers().isEmpty()) {
+        StageScene scene = scene(input.snapshot(), input.nowMs(), input.isStill());
+        if (scene.brokers().isEmpty()) {
             motion.clear();
             rested = null;
             return empty(input, measure);
@@ -414,19 +414,17 @@ public final class StageLayout implements DrawingSource {
             rested = null;
             motion.clear();
             return Pins.onChart(
-                    new StreamsPicture(program.get(), input, content, contents, measure).draw(),
-                    content,
+                    new StreamsPicture(program.get(), input, scene, contents, measure).draw(),
+                    scene,
                     measure);
         }
         if (GroupsSideBySide.isWanted(options)) {
             rested = null;
             motion.clear();
             return Pins.onChart(
-                    new GroupsSideBySide(input, content, contents, measure).draw(),
-                    content,
-                    measure);
+                    new GroupsSideBySide(input, scene, contents, measure).draw(), scene, measure);
         }
-        StageDrawing there = arranged(content, input, measure);
+        StageDrawing there = arranged(scene, input, measure);
         if (there.arrangement().level() != shown) {
             shown = there.arrangement().level();
             onZoom.run();
@@ -436,67 +434,82 @@ public final class StageLayout implements DrawingSource {
         return motion.show(there, input, flow.ways(), measure);
     }
 
-    private StageDrawing arranged(StageContent content, DrawingInput input, TextMeasure measure) {
-        if (content.outlook().picture() == Lesson.Picture.TOPICS) {
-            return FlowStage.draw(input, content, contents, measure);
-        }
-        CardFit fit = fit(content, input.width(), input.height(), measure);
-        StageGeometry cards = fit.cards();
-        if (cards == null) {
-            return asGrid(content, input, measure);
-        }
-        StageGeometry geometry = fit.withRoomForLanes(cards);
-        content.setRoomForSigns(ExploredLevels.hasSigns(content, geometry));
-        return CardStage.draw(input, content, contents, geometry, received, measure);
+    private StageScene scene(Snapshot snapshot, long nowMs, boolean isStill) {
+        Viewing viewing =
+                new Viewing(
+                        isStill,
+                        pulsingEndMs.orElse(Long.MAX_VALUE),
+                        isExplored(),
+                        isNarrow,
+                        opened,
+                        List.of());
+        return new StageScene(snapshot, nowMs, options, needs, viewing, flow.ways());
     }
 
-    private CardFit fit(StageContent content, double width, double height, TextMeasure measure) {
+    private StageDrawing arranged(StageScene scene, DrawingInput input, TextMeasure measure) {
+        if (scene.outlook().picture() == Lesson.Picture.TOPICS) {
+            return FlowStage.draw(input, scene, contents, measure);
+        }
+        CardFit fit = fit(scene, input.width(), input.height(), measure);
+        StageGeometry cards = fit.cards();
+        if (cards == null) {
+            return asGrid(scene, input, measure);
+        }
+        StageGeometry geometry = fit.withRoomForLanes(cards);
+        return CardStage.draw(input, scene, contents, geometry, received, measure);
+    }
+
+    private CardFit fit(StageScene scene, double width, double height, TextMeasure measure) {
         return new CardFit(
-                content,
+                scene,
                 width,
                 height,
                 chosen,
                 options.isLesson() && !isCompact,
-                isNarrow ? bands(content, width, measure) : null,
+                isNarrow ? bands(scene, width, measure) : null,
                 measure);
     }
 
-    private StageGeometry.Bands bands(StageContent content, double width, TextMeasure measure) {
+    private StageGeometry.Bands bands(StageScene scene, double width, TextMeasure measure) {
         ClientColumns clients =
                 new ClientColumns(
                         new DrawingBuilder(measure),
-                        content,
-                        Highlight.of(content.snapshot(), null),
+                        scene,
+                        Highlight.of(scene.snapshot(), null),
                         List.of(),
                         received,
                         contents);
         double inner = Math.floor(width - 2 * StageGeometry.PADDING);
         return new StageGeometry.Bands(
-                Math.max(clients.bandHeight(inner, true), content.hasProducers() ? BAND_MIN : 0),
-                Math.max(clients.bandHeight(inner, false), content.hasConsumers() ? BAND_MIN : 0));
+                Math.max(clients.bandHeight(inner, true), scene.hasProducers() ? BAND_MIN : 0),
+                Math.max(clients.bandHeight(inner, false), scene.hasConsumers() ? BAND_MIN : 0));
     }
 
     private GridStage grid(
             StageScene scene,
+            Highlight highlight,
             double width,
             double height,
             GridStage.View view,
             TextMeasure measure) {
+        ClientSummary clients =
+                new ClientSummary(
+                        new DrawingBuilder(measure), scene, received, contents, List.of());
         return new GridStage(
-                scene,
+                GridModel.of(clients, highlight),
                 width,
                 height,
                 view,
-                isNarrow ? bands(scene.content(), width, measure).above() : 0,
+                isNarrow ? bands(scene, width, measure) : new StageGeometry.Bands(0, 0),
                 measure);
     }
 
-    private StageDrawing asGrid(StageContent content, DrawingInput input, TextMeasure measure) {
-        content.arrangeAsGrid(content.references().anyMatch(GridStage::needsCells));
+    private StageDrawing asGrid(StageScene scene, DrawingInput input, TextMeasure measure) {
+
         Highlight highlight = Highlight.of(input.snapshot(), input.selection());
-        StageScene scene = new StageScene(content, contents, highlight, input.highlight(), measure);
-        GridStage.View view = new GridStage.View(chosen, (int) firstRow, wanted(input));
-        GridStage grid = grid(scene, input.width(), input.height(), view, measure);
+
+        GridStage.View view = new GridStage.View(chosen, (int) firstRow, wanted(scene, input));
+        GridStage grid = grid(scene, highlight, input.width(), input.height(), view, measure);
         if (grid.frame().first() != (int) firstRow) {
             firstRow = grid.frame().first();
         }
@@ -505,15 +518,13 @@ public final class StageLayout implements DrawingSource {
     }
 
     /// The partitions that the grid scrolls to: those of a new selection, or what a text refers to.
-    private List<TopicPartition> wanted(DrawingInput input) {
-        Stream<Subject> things =
-                options.isLesson()
-                        ? options.references().stream()
-                                .flatMap(each -> each.subjects().stream())
-                                .filter(Subject.OfPartition.class::isInstance)
-                        : Stream.ofNullable(input.selection())
-                                .filter(each -> !each.equals(laidOutSelection));
-        return things.flatMap(thing -> GridStage.partitionsOf(thing, input.snapshot())).toList();
+    private List<TopicPartition> wanted(StageScene scene, DrawingInput input) {
+        return options.isLesson()
+                ? new NamedRows(scene).ofStep()
+                : Stream.ofNullable(input.selection())
+                        .filter(each -> !each.equals(laidOutSelection))
+                        .flatMap(thing -> GridStage.partitionsOf(thing, input.snapshot()))
+                        .toList();
     }
 
     @Override
@@ -522,12 +533,14 @@ public final class StageLayout implements DrawingSource {
                 || isPulsing()
                 || isWaiting
                 || isBehind
-                || (options.isLesson() && flow.isMoving(frameMs));
+                || flow.isMoving(frameMs)
+                || !flow.ways().isEmpty();
     }
 
     /// Whether the newest drawing has buttons of the student's turn below the brokers.
     public boolean hasButtonsBelow() {
-        return rested != null && TurnButtons.areDrawn(rested.content());
+        return rested != null
+                && TurnButtons.areDrawn(rested.scene(), rested.arrangement().buttons());
     }
 
     /// Whether controls of the student's turn pulse.
@@ -537,51 +550,26 @@ public final class StageLayout implements DrawingSource {
 
     /// How much a lesson's stage of this size shows. Only the order of the numbers means something.
     public int detail(Snapshot snapshot, double width, double height, TextMeasure measure) {
-        StageContent content =
-                new StageContent(snapshot, snapshot.atMs(), options, needs, null, List.of());
-        content.setNarrow(isNarrow);
-        if (content.brokers().isEmpty() || content.outlook().picture() == Lesson.Picture.TOPICS) {
+        StageScene scene = scene(snapshot, snapshot.atMs(), true);
+        if (scene.brokers().isEmpty() || scene.outlook().picture() == Lesson.Picture.TOPICS) {
             return 0;
         }
-        CardFit fit = fit(content, width, height, measure);
+        CardFit fit = fit(scene, width, height, measure);
         StageGeometry cards = fit.cards();
         if (cards != null) {
             return GRID_DETAILS + fit.detail(cards);
         }
-        content.arrangeAsGrid(content.references().anyMatch(GridStage::needsCells));
-        StageScene scene =
-                new StageScene(
-                        content,
-                        contents,
-                        Highlight.of(snapshot, null),
-                        RecordHighlight.NONE,
-                        measure);
+
         GridFrame frame =
-                grid(scene, width, height, new GridStage.View(chosen, 0, List.of()), measure)
+                grid(
+                                scene,
+                                Highlight.of(snapshot, null),
+                                width,
+                                height,
+                                new GridStage.View(chosen, 0, List.of()),
+                                measure)
                         .frame();
-        // With less room a cell says less. Only records that a text refers to are worth smaller
-        // letters.
-        boolean needsRecords =
-                content.partitions().stream()
-                        .anyMatch(each ->
-                                content.references()
-                                        .anyMatch(it ->
-                                                it.offsets() != null
-                                                        && it.subjects()
-                                                                .contains(
-                                                                        new Subject.OfPartition(
-                                                                                each.id().topic(),
-                                                                                each.id()
-                                                                                        .partition()))));
-        if (frame.scrolls()) {
-            return 0;
-        }
-        int withCells = content.references().anyMatch(GridStage::needsCells) ? 2 : 1;
-        return switch (frame.level()) {
-            case MATRIX, ROWS -> 1;
-            case LANES -> withCells;
-            case RECORDS -> needsRecords ? 3 : withCells;
-        };
+        return frame.detail();
     }
 
     private Drawing empty(DrawingInput input, TextMeasure measure) {

@@ -1,2 +1,2 @@
-/// Reads the setup of a cluster from a Compose file or from `server.properties`.
+/// Reads the setup of a cluster from a [ComposeFile] or from [ServerProperties].
 package dev.vitrine.setup;

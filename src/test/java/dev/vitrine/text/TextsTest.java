@@ -45,6 +45,7 @@ final class TextsTest {
                     "HeadlessDrawing",
                     "NamedElements",
                     "ReferenceCheck",
+                    "CloseUps",
                     "LayoutFaults",
                     "StageMeasure",
                     "ClientMoves",
@@ -73,6 +74,7 @@ final class TextsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
+                "picture",
                 "ui",
                 "run/LogReadText.java",
                 "run/RecordRow.java",
@@ -104,6 +106,9 @@ final class TextsTest {
                         "exercise",
                         "compare",
                         "cli",
+                        "handin",
+                        "setup",
+                        "picture",
                         "ui",
                         "run")) {
             add(texts, SourceTexts.in(CODE.resolve(folder)));

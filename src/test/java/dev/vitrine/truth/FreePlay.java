@@ -6,6 +6,7 @@ import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.live.ClusterException;
 import dev.vitrine.live.EventHub;
 import dev.vitrine.live.Subscription;
+import dev.vitrine.picture.scene.ReceivedRecords;
 import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.projection.Projector;
 import dev.vitrine.projection.snapshot.Snapshot;
@@ -107,6 +108,10 @@ final class FreePlay implements AutoCloseable {
 
     String bootstrap() {
         return run.cluster().bootstrap();
+    }
+
+    ReceivedRecords received() {
+        return run.workload().history()::newest;
     }
 
     RecordContents records() {

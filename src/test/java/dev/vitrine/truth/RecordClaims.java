@@ -4,6 +4,7 @@ import dev.vitrine.event.DeliveryState;
 import dev.vitrine.event.ShareRange;
 import dev.vitrine.live.LoggedRecord;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -84,6 +85,27 @@ final class RecordClaims {
                                                         each.clientId(),
                                                         "isolation.level",
                                                         "read_committed")));
+        claims.add(
+                "sign NOTE",
+                "(?:last read|got): (.*)",
+                (it, truth) ->
+                        truth.consumed(it.client()).records() >= it.word(1).split(", ", -1).length);
+        claims.add(
+                "sign OUT_OF_DATE",
+                "out of date",
+                (it, truth) ->
+                        it.atEach(offset ->
+                                truth.record(
+                                        it.partition(),
+                                        offset,
+                                        old ->
+                                                truth.records(it.partition(), offset + 1).stream()
+                                                        .anyMatch(newer ->
+                                                                newer.offset() > offset
+                                                                        && key(newer)
+                                                                                .equals(
+                                                                                        key(
+                                                                                                old))))));
         claims.add(
                 "sign CONTINUED",
                 ".*",
@@ -217,5 +239,9 @@ final class RecordClaims {
 
     private static boolean isDelivered(Claims.Said it, DeliveryState state, Witness truth) {
         return it.atEach(offset -> delivery(it, offset, truth).state() == state);
+    }
+
+    private static String key(LoggedRecord record) {
+        return record.key() == null ? "" : new String(record.key().bytes(), StandardCharsets.UTF_8);
     }
 }

@@ -3,6 +3,7 @@ package dev.vitrine.truth;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.picture.StageLayout;
 import dev.vitrine.picture.frames.topics.FlowLayout;
+import dev.vitrine.picture.scene.ReceivedRecords;
 import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.picture.shapes.DrawingInput;
 import dev.vitrine.picture.shapes.DrawingSource;
@@ -54,7 +55,8 @@ final class Screen {
         TOPICS
     }
 
-    void attach(RecordContents contents) {
+    void attach(RecordContents contents, ReceivedRecords received) {
+        stage.setReceived(received);
         stage.setOnPress(_ -> false);
         stage.setContents(contents);
         flow.setContents(contents);

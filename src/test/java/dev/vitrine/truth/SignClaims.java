@@ -265,9 +265,23 @@ final class SignClaims {
                                 log -> log.logEndOffset() >= (long) it.number(1) + it.number(2)));
         claims.add("sign NOTE", "not copied", (it, truth) -> !truth.works(it.node()));
         claims.add(
+                "sign ISR",
+                "#/#, needs #",
+                (it, truth) ->
+                        truth.partition(it.partition()).isr().size() == it.number(1)
+                                && it.number(1) <= it.number(3));
+        claims.add(
                 "sign NOTE",
-                "needs #",
-                (it, truth) -> truth.partition(it.partition()).isr().size() <= it.number(1));
+                "end #",
+                (it, truth) ->
+                        truth.replica(it.partition(), it.node()).stream()
+                                .allMatch(log -> log.logEndOffset() == it.number(1)));
+        claims.add(
+                "sign NOTE",
+                "empty",
+                (it, truth) ->
+                        truth.replica(it.partition(), it.node()).stream()
+                                .allMatch(log -> log.logEndOffset() == 0));
         claims.add(
                 "sign DELETED",
                 "deleted.*|# deleted|old copies.*",
@@ -351,6 +365,7 @@ final class SignClaims {
                 "thrown out .*",
                 (it, truth) ->
                         truth.history.has(it.client() + " killed")
+                                || truth.hasOrphan(it.client())
                                 || truth.history.has(it.client() + " left .*"));
         claims.add(
                 "sign METADATA",
@@ -501,7 +516,7 @@ final class SignClaims {
                 """
                 HANDOVER ONLY_COPY CAUGHT_UP UNCLEAN_LEADER EPOCH_RECORDS CHANGED_LOG ACKS
                 TOLD_OFFSET KEPT REQUESTS BATCH LINGERING BATCH_COSTS BATCH_BYTES RESET
-                RESET_REFUSED START MISSED HOLDS REPEATED UNACKNOWLEDGED OVERTAKEN OUT_OF_DATE
+                RESET_REFUSED START MISSED HOLDS REPEATED UNACKNOWLEDGED OVERTAKEN
                 LATEST ORDER REMAINDER MOVED NOTHING_MOVED SHARE KEY_ORDER TABLE SEGMENT
                 ACTIVE_SEGMENT SAME_PLACE READERS STOPPED GAVE_UP NEW_MEMBER WITHOUT_CONTROLLER
                 NEW_TOPIC UNREAD_TOPIC

@@ -87,7 +87,7 @@ final class TruthTest {
         RandomStudent student = new RandomStudent(seed);
 
         try (FreePlay play = new FreePlay()) {
-            screen.attach(play.records());
+            screen.attach(play.records(), play.received());
             student.setUp().forEach(line -> play.act(line).join());
             assertThat(play.log).noneMatch(line -> line.startsWith("refused"));
             Moment now = watch(play, 2_000);
@@ -107,7 +107,7 @@ final class TruthTest {
     @Tag("slow")
     void knownSituationsAreExplained(String name, String script) throws IOException {
         try (FreePlay play = new FreePlay()) {
-            screen.attach(play.records());
+            screen.attach(play.records(), play.received());
             for (String line : script.lines().toList()) {
                 if (line.startsWith("? ")) {
                     await(play, line, () -> screen.sentence().matches(line.substring(2)));
@@ -339,7 +339,7 @@ final class TruthTest {
             }
             program.commitSync();
 
-            screen.attach(play.records());
+            screen.attach(play.records(), play.received());
             Moment now = play.after(LOOK_MS);
             for (Screen.Picture picture : Screen.Picture.values()) {
                 screen.choose(picture);

@@ -84,7 +84,7 @@ final class LoadBench {
         private final LongSummaryStatistics gapNanos = new LongSummaryStatistics();
         private Snapshot last;
         private long lastNanos;
-        private int sampled;
+        private int tooFast;
 
         Frames(long fromRecords, long toRecords) {
             this.fromRecords = fromRecords;
@@ -99,7 +99,7 @@ final class LoadBench {
                 long now = System.nanoTime();
                 if (last != null) {
                     gapNanos.accept(now - lastNanos);
-                    sampled += window.stage().drawing().element("sampled") == null ? 0 : 1;
+                    tooFast += window.stage().drawing().element("too-fast") == null ? 0 : 1;
                 }
                 last = shown;
                 lastNanos = now;
@@ -110,10 +110,10 @@ final class LoadBench {
         String text() {
             return String.format(
                     Locale.ROOT,
-                    "    %.1f frames a second, the longest %.0f ms; %d of %d say \"sampled\"",
+                    "    %.1f frames a second, the longest %.0f ms; %d of %d say \"too fast\"",
                     1e9 / gapNanos.getAverage(),
                     gapNanos.getMax() / 1e6,
-                    sampled,
+                    tooFast,
                     gapNanos.getCount());
         }
     }

@@ -2,8 +2,9 @@ package dev.vitrine.picture.frames;
 
 import dev.vitrine.picture.frames.cards.CardHeader;
 import dev.vitrine.picture.frames.cards.ReplicaShape;
+import dev.vitrine.picture.frames.parts.TurnButtons;
 import dev.vitrine.picture.frames.wires.Routes;
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.scene.ZoomLevel;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawingBuilder;
@@ -16,7 +17,7 @@ import java.util.List;
 /// Where things are on the stage, for what moves over it: [CardStage], [GridStage] or [FlowStage].
 public sealed interface Arrangement permits CardStage, GridStage, FlowStage {
 
-    StageContent content();
+    StageScene scene();
 
     ZoomLevel level();
 
@@ -47,6 +48,8 @@ public sealed interface Arrangement permits CardStage, GridStage, FlowStage {
 
     /// @param pointedOut the elements of `Rings`
     default Dimming dimming(List<DrawnElement> pointedOut, List<DrawnElement> elements) {
-        return Dimming.of(pointedOut, elements, content(), List.of(), 0);
+        return Dimming.of(pointedOut, elements, scene(), List.of(), 0);
     }
+
+    TurnButtons.OnCards buttons();
 }

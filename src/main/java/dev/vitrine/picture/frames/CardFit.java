@@ -12,9 +12,10 @@ import dev.vitrine.picture.frames.wires.RefusedLines;
 import dev.vitrine.picture.frames.wires.RequestBarriers;
 import dev.vitrine.picture.scene.BatchSigns;
 import dev.vitrine.picture.scene.Exchange;
+import dev.vitrine.picture.scene.MarkRoom;
+import dev.vitrine.picture.scene.NamedRows;
 import dev.vitrine.picture.scene.Outlook;
-import dev.vitrine.picture.scene.ReaderRoom;
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.scene.StepNeeds;
 import dev.vitrine.picture.scene.ZoomLevel;
 import dev.vitrine.picture.shapes.TextMeasure;
@@ -32,7 +33,7 @@ import java.util.List;
 /// @param grows whether cells get larger where there is room
 /// @param bands null unless the stage is narrow
 public record CardFit(
-        StageContent content,
+        StageScene scene,
         double width,
         double height,
         @Nullable ZoomLevel chosen,
@@ -54,68 +55,63 @@ public record CardFit(
 
     /// Whether the grid can show all that is wanted.
     boolean suitsGrid() {
-        int partitions = content.rowsOfChapter();
-        if (!content.options().isLesson()) {
-            return content.opened() == null
-                    && (partitions != 1 || content.brokers().size() >= MANY_BROKERS);
+        int partitions = scene.rowsOfChapter();
+        if (!scene.options().isLesson()) {
+            return scene.opened() == null
+                    && (partitions != 1 || scene.brokers().size() >= MANY_BROKERS);
         }
-        Outlook outlook = content.outlook();
+        Outlook outlook = scene.outlook();
         return chosen == null
                 && (outlook.picture() == Lesson.Picture.GRID
-                        || (outlook.picture() == Lesson.Picture.AUTO
-                                && partitions > 1
-                                && content.references().allMatch(GridStage::shows)));
+                        || (outlook.picture() == Lesson.Picture.AUTO && partitions > 1));
     }
 
     /// One log on each broker, or only one broker, looks better on cards.
     private boolean prefersGrid() {
-        return !content.options().isLesson()
-                || content.outlook().picture() == Lesson.Picture.GRID
-                || (content.brokers().size() > 1
-                        && content.brokers().stream().anyMatch(node -> rowsOn(node) > 1));
+        return !scene.options().isLesson()
+                || scene.outlook().picture() == Lesson.Picture.GRID
+                || (scene.brokers().size() > 1
+                        && scene.brokers().stream().anyMatch(node -> rowsOn(node) > 1));
     }
 
     /// The places of the brokers' cards; null if the stage is a grid.
     public @Nullable StageGeometry cards() {
-        boolean isLesson = content.options().isLesson();
+        boolean isLesson = scene.options().isLesson();
         boolean suitsGrid = suitsGrid();
         if (isOfGridOnly(chosen) || (suitsGrid && prefersGrid())) {
             return null;
         }
         // A film never takes the level of records by itself.
         boolean mayShowRecords =
-                chosen == null ? isLesson || content.isExplored() : chosen == ZoomLevel.RECORDS;
-        if (mayShowRecords) {
-            makeRoomForReaders();
-        }
+                chosen == null ? isLesson || scene.isExplored() : chosen == ZoomLevel.RECORDS;
+        StageGeometry records = withRoomForMarks();
         if (chosen != null) {
-            return at(chosen);
+            return mayShowRecords ? records : at(chosen, MarkRoom.TIGHT);
         }
-        StageGeometry records = at(ZoomLevel.RECORDS);
         if (mayShowRecords
-                && (isLesson || ExploredLevels.hasSigns(content, records))
+                && (isLesson || ExploredLevels.hasSigns(scene, records))
                 && hasRoomForRecords(records)) {
             return records;
         }
-        if (isLesson
-                && content.isNarrow()) { // The stage scrolls, because only the records have all
-            // signs.
+        if (isLesson && scene.isNarrow()) {
+            // The stage scrolls, because only named cells have all signs.
             return suitsGrid ? null : records;
         }
-        StageGeometry lanes = at(ZoomLevel.LANES);
-        int cells = RowMeasures.of(measure, content, lanes).cells(lanes.cards().getFirst().width());
+        StageGeometry lanes = at(ZoomLevel.LANES, MarkRoom.TIGHT);
+        int cells = RowMeasures.of(measure, scene, lanes).cells(lanes.cards().getFirst().width());
         boolean fits = hasRoom(lanes) && (isLesson || cells >= CELLS_MIN);
-        return content.opened() != null || (fits && !suitsGrid) ? lanes : null;
+        return scene.opened() != null || (fits && !suitsGrid) ? lanes : null;
     }
 
-    private StageGeometry at(ZoomLevel level) {
-        return StageGeometry.of(level, width, height, load());
+    private StageGeometry at(ZoomLevel level, MarkRoom room) {
+        return StageGeometry.of(level, width, height, load(room));
     }
 
     /// Widens the gap at the left of the brokers for lanes, as far as the logs allow.
     public StageGeometry withRoomForLanes(StageGeometry usual) {
         for (double gap : laneGaps()) {
-            StageGeometry wider = StageGeometry.of(usual.level(), width, height, load(), gap);
+            StageGeometry wider =
+                    StageGeometry.of(usual.level(), width, height, load(usual.room()), gap);
             if (usual.level() == ZoomLevel.RECORDS
                     ? hasRoomForRecords(wider)
                     : wider.fitting() >= usual.fitting() && wider.height() <= usual.height()) {
@@ -129,11 +125,11 @@ public record CardFit(
     /// lane comes or goes.
     private List<Double> laneGaps() {
         List<Double> gaps = ExchangeLanes.gaps(width);
-        StepNeeds needs = content.needs();
-        if (!content.hasLanes() || !content.hasProducers()) {
+        StepNeeds needs = scene.needs();
+        if (scene.isNarrow() || !scene.hasProducers()) {
             return List.of();
         } else if (needs == null) {
-            return Exchange.of(content).isEmpty() ? List.of() : gaps;
+            return Exchange.of(scene).isEmpty() ? List.of() : gaps;
         } else if (!needs.hasLanes()) {
             return List.of(gaps.getLast());
         }
@@ -141,66 +137,68 @@ public record CardFit(
         return gaps.stream().map(gap -> Math.min(gap, most)).toList();
     }
 
-    private StageGeometry.Load load() {
+    private StageGeometry.Load load(MarkRoom room) {
         StageGeometry.Sides sides =
                 (grows ? sides() : StageGeometry.Sides.BOTH)
                         .withGaps(
-                                RefusedLines.needsRoom(content, true) ? RefusedLines.GAP : 0,
-                                RefusedLines.needsRoom(content, false)
-                                                || RequestBarriers.needsRoom(content)
+                                RefusedLines.needsRoom(scene, true) ? RefusedLines.GAP : 0,
+                                RefusedLines.needsRoom(scene, false)
+                                                || RequestBarriers.needsRoom(scene)
                                         ? RefusedLines.GAP
                                         : 0);
         return new StageGeometry.Load(
-                content.brokers().stream().map(this::rowsOn).toList(),
-                content.hasInternal(),
-                RecordMeasures.around(content),
-                RecordMeasures.caption(content),
-                content.isExplored(),
+                scene.brokers().stream().map(this::rowsOn).toList(),
+                scene.hasInternal(),
+                RecordMeasures.around(scene, room),
+                RecordMeasures.caption(scene),
+                scene.isExplored(),
                 bands == null ? sides : StageGeometry.Sides.narrow(bands),
-                grows || content.isExplored(),
-                content.controllers().size());
+                grows || scene.isExplored(),
+                scene.controllers().size(),
+                room);
     }
 
     /// The rows that a card may have by the end of the chapter. New replicas spread evenly.
     private int rowsOn(NodeView node) {
-        int rows = content.rowsOn(node.id()).size();
-        int ahead = content.rowsAhead();
+        int rows = scene.rowsOn(node.id()).size();
+        int ahead = scene.rowsAhead();
         if (ahead > 0) {
             IntSummaryStatistics replicas =
-                    content.partitions().stream()
+                    scene.partitions().stream()
                             .mapToInt(each -> each.replicas().size())
                             .summaryStatistics();
             int all = (int) replicas.getSum() + ahead * Math.max(1, replicas.getMax());
-            rows = Math.max(rows, Math.ceilDiv(all, content.brokers().size()));
+            rows = Math.max(rows, Math.ceilDiv(all, scene.brokers().size()));
         }
-        return content.outlook().movesReplicas() ? Math.max(1, rows) : rows;
+        return scene.outlook().movesReplicas() ? Math.max(1, rows) : rows;
     }
 
     /// The columns that have something at some time of the chapter.
     private StageGeometry.Sides sides() {
         return new StageGeometry.Sides(
-                content.hasProducers(),
-                content.hasConsumers()
-                        || content.chapterNames(Sign.REPLICA_LIST)
-                        || !ReplicaList.shown(content).isEmpty(),
-                new BatchSigns(content).areTheSubject());
+                scene.hasProducers(),
+                scene.hasConsumers()
+                        || scene.chapterNames(Sign.REPLICA_LIST)
+                        || !ReplicaList.shown(scene).isEmpty(),
+                new BatchSigns(scene).areTheSubject());
     }
 
     /// Gives the signs of the readers as much height as the cells can spare.
-    private void makeRoomForReaders() {
-        double cardWidth = at(ZoomLevel.RECORDS).cards().getFirst().width();
-        for (ReaderRoom room : ReaderRoom.values()) {
-            content.setReaderRoom(room);
-            StageGeometry geometry = at(ZoomLevel.RECORDS);
+    private StageGeometry withRoomForMarks() {
+        StageGeometry tight = at(ZoomLevel.RECORDS, MarkRoom.TIGHT);
+        double cardWidth = tight.cards().getFirst().width();
+        for (MarkRoom room : MarkRoom.values()) {
+            StageGeometry geometry = at(ZoomLevel.RECORDS, room);
             // Segments matter more than a spare line.
-            double caption = room == ReaderRoom.ROOMY ? RecordMeasures.caption(content) : 0;
+            double caption = room == MarkRoom.ROOMY ? RecordMeasures.caption(scene) : 0;
             if (hasRoom(geometry)
                     && geometry.cards().getFirst().width() >= cardWidth
-                    && geometry.pitch() - RecordMeasures.around(content) - caption
+                    && geometry.pitch() - RecordMeasures.around(scene, room) - caption
                             >= room.cellMin()) {
-                return;
+                return geometry;
             }
         }
+        return tight;
     }
 
     /// How much cards show, from 0 on: the records that texts refer to, their offsets, all of them,
@@ -210,23 +208,21 @@ public record CardFit(
             return hasWantedNames(withRoomForLanes(cards)) ? 1 : 0;
         }
         return 2
-                + (RecordMeasures.showsAll(measure, content, withRoomForLanes(cards)) ? 1 : 0)
-                + (content.readerRoom() != ReaderRoom.TIGHT || ReaderRoom.FLAGS.above(content) == 0
-                        ? 1
-                        : 0);
+                + (RecordMeasures.showsAll(measure, scene, withRoomForLanes(cards)) ? 1 : 0)
+                + (cards.room() != MarkRoom.TIGHT || MarkRoom.FLAGS.above(scene) == 0 ? 1 : 0);
     }
 
     /// Whether the chapter refers to records, and these low rows still name them.
     private boolean hasWantedNames(StageGeometry lanes) {
-        return content.references().anyMatch(GridStage::needsCells)
-                && RowMeasures.hasNames(content, lanes);
+        return scene.references().anyMatch(NamedRows::needsCells)
+                && RowMeasures.hasNames(scene, lanes);
     }
 
     private boolean hasRoomForRecords(StageGeometry records) {
-        return hasRoom(records) && RecordMeasures.hasRoom(measure, content, records);
+        return hasRoom(records) && RecordMeasures.hasRoom(measure, scene, records);
     }
 
     private boolean hasRoom(StageGeometry geometry) {
-        return geometry.fitting() >= load().rows() && geometry.height() <= height;
+        return geometry.fitting() >= load(geometry.room()).rows() && geometry.height() <= height;
     }
 }

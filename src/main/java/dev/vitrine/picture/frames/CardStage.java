@@ -23,7 +23,7 @@ import dev.vitrine.picture.frames.wires.Routes;
 import dev.vitrine.picture.scene.Highlight;
 import dev.vitrine.picture.scene.ReceivedRecords;
 import dev.vitrine.picture.scene.RecordContents;
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.scene.ZoomLevel;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawingBuilder;
@@ -40,12 +40,12 @@ import java.util.stream.Stream;
 
 /// The brokers as cards, one below the other, so that equal offsets stand above each other.
 public record CardStage(
-        StageContent content, StageGeometry geometry, BrokerCards brokers, Routes routes)
+        StageScene scene, StageGeometry geometry, BrokerCards brokers, Routes routes)
         implements Arrangement {
 
     public static StageDrawing draw(
             DrawingInput input,
-            StageContent content,
+            StageScene scene,
             RecordContents contents,
             StageGeometry geometry,
             ReceivedRecords received,
@@ -59,34 +59,32 @@ public record CardStage(
                 new BrokerCards(
                         above,
                         input.palette(),
-                        content,
+                        scene,
                         geometry,
                         highlight,
                         input.highlight(),
                         contents,
                         placer);
         brokers.draw();
-        CopyLines.draw(above, content, geometry, placer.taken());
-        InSyncFrame.aroundCards(below, above, content, geometry, brokers, placer);
-        new MajorityFrame(above, content, highlight)
-                .draw(geometry.strip(content.controllers().size()));
+        CopyLines.draw(above, scene, geometry, placer.taken());
+        InSyncFrame.aroundCards(below, above, scene, geometry, brokers, placer);
+        new MajorityFrame(above, scene, highlight).draw(geometry.strip(scene.controllers().size()));
         ClientColumns clients =
-                new ClientColumns(
-                        above, content, highlight, input.pointedOut(), received, contents);
+                new ClientColumns(above, scene, highlight, input.pointedOut(), received, contents);
         ClientPlaces places = clients.draw(geometry.clients(), geometry.groups());
-        SignRules rules = new SignRules(content, contents);
-        clients.addNotes(placer, rules::ofClient);
+        SignRules rules = new SignRules(scene, contents);
+        clients.addNotes(placer, scene.isNarrow() ? rules::ofClientAndRequests : rules::ofClient);
         Routes routes;
-        if (content.isNarrow()) {
-            NarrowWires wires = new NarrowWires(content, geometry, brokers, places);
+        if (scene.isNarrow()) {
+            NarrowWires wires = new NarrowWires(scene, geometry, brokers, places);
             wires.draw(below);
             routes = wires;
         } else {
-            LinkLines lines = new LinkLines(below, content, geometry, brokers, places, highlight);
+            LinkLines lines = new LinkLines(below, scene, geometry, brokers, places, highlight);
             lines.draw();
-            new RefusedLines(above, content, geometry, brokers, places, placer.taken()).draw();
-            LineSigns.draw(layers.top(), input.palette(), content, lines, placer.taken());
-            if (content.hasLanes() && content.isFocused()) {
+            new RefusedLines(above, scene, geometry, brokers, places, placer.taken()).draw();
+            LineSigns.draw(layers.top(), input.palette(), scene, lines, placer.taken());
+            if (scene.isFocused()) {
                 List<DrawnElement> drawn =
                         Stream.of(above, layers.top())
                                 .flatMap(layer ->
@@ -99,20 +97,19 @@ public record CardStage(
             }
             routes = lines;
         }
-        if (content.options().isLesson()) {
+        if (scene.options().isLesson()) {
             // The lesson explains the signs.
-            TurnButtons.draw(above, content, geometry.legend());
+            TurnButtons.draw(above, scene, TurnButtons.OnCards.ALL, geometry.legend());
         } else {
             new Legend(above, input.palette(), geometry.legend()).ofLogs();
         }
-        if (content.opened() != null) {
+        if (scene.opened() != null) {
             backButton(above, geometry.clients().x());
         }
         return layers.finish(
-                new CardStage(content, geometry, brokers, routes),
+                new CardStage(scene, geometry, brokers, routes),
                 input.width(),
                 geometry.height(),
-                highlight,
                 contents);
     }
 
@@ -159,16 +156,21 @@ public record CardStage(
 
     @Override
     public void drawHeld(DrawingBuilder drawing, DrawingInput input, TakenPlaces taken) {
-        if (content.options().showsAll() && routes instanceof LinkLines lines) {
-            new HeldFrames(lines, geometry, content.nodes(), input.selection())
-                    .draw(drawing, input, content.options(), taken);
-        } else if (content.options().showsInternals()) {
-            HeldFrames.countAt(drawing, input.snapshot().traffic(), content.brokers(), cards());
+        if (scene.options().showsAll() && routes instanceof LinkLines lines) {
+            new HeldFrames(lines, geometry, scene.nodes(), input.selection())
+                    .draw(drawing, input, scene.options(), taken);
+        } else if (scene.options().showsInternals()) {
+            HeldFrames.countAt(drawing, input.snapshot().traffic(), scene.brokers(), cards());
         }
     }
 
     @Override
     public Dimming dimming(List<DrawnElement> pointedOut, List<DrawnElement> elements) {
-        return Dimming.of(pointedOut, elements, content, geometry.cards(), geometry.pitch());
+        return Dimming.of(pointedOut, elements, scene, geometry.cards(), geometry.pitch());
+    }
+
+    @Override
+    public TurnButtons.OnCards buttons() {
+        return TurnButtons.OnCards.ALL;
     }
 }

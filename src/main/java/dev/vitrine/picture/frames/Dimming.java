@@ -2,7 +2,7 @@ package dev.vitrine.picture.frames;
 
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.picture.scene.Pulsing;
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawingBuilder;
@@ -53,7 +53,7 @@ record Dimming(List<Box> bright, List<Shape> grounds) {
     static Dimming of(
             List<DrawnElement> pointedOut,
             List<DrawnElement> elements,
-            StageContent content,
+            StageScene scene,
             List<Box> cards,
             double pitch) {
         List<Box> bright = new ArrayList<>();
@@ -63,12 +63,12 @@ record Dimming(List<Box> bright, List<Shape> grounds) {
             for (int i = 0; i < cards.size(); i++) {
                 Box card = cards.get(i);
                 boolean isRow = card.contains(box.centreX(), box.centreY()) && !box.contains(card);
-                int rows = content.rowsOn(content.brokers().get(i).id()).size();
+                int rows = scene.rowsOn(scene.brokers().get(i).id()).size();
                 if (isRow && box.height() > (rows - 0.5) * pitch) {
                     // The step speaks of all rows, so the header belongs to them.
                     box = card.inset(-REACH / 2);
                 } else if (isRow) {
-                    boolean up = content.brokers().get(i).isUp();
+                    boolean up = scene.brokers().get(i).isUp();
                     Tint ground = Tint.of(up ? Ink.CARD : Ink.DEAD_CARD);
                     grounds.add(new Shape.Plate(box, RADIUS, ground, null, 0, Shape.Dash.SOLID));
                 }

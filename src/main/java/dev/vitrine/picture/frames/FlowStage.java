@@ -5,12 +5,10 @@ import dev.vitrine.picture.frames.parts.ClientPlaces;
 import dev.vitrine.picture.frames.parts.TurnButtons;
 import dev.vitrine.picture.frames.topics.FlowLayout;
 import dev.vitrine.picture.frames.wires.Routes;
-import dev.vitrine.picture.logs.LogDrawing;
-import dev.vitrine.picture.scene.Highlight;
 import dev.vitrine.picture.scene.NamedElements;
 import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.picture.scene.StageClient;
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.scene.ZoomLevel;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawingBuilder;
@@ -19,38 +17,32 @@ import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.Ink;
 import dev.vitrine.picture.shapes.TextMeasure;
 import dev.vitrine.picture.shapes.Tint;
-import dev.vitrine.picture.signs.LogSite;
 import dev.vitrine.picture.signs.Note;
 import dev.vitrine.picture.signs.Place;
 import dev.vitrine.picture.signs.rules.SignRules;
-import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Subject;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 
 /// The stage of a chapter that asks for topics and programs. It has no brokers, and no records
 /// travel.
-public record FlowStage(StageContent content) implements Arrangement {
+public record FlowStage(StageScene scene) implements Arrangement {
     private static final double LAST_LINE = 32;
     private static final double PADDING = 8;
 
     public static StageDrawing draw(
-            DrawingInput input,
-            StageContent content,
-            RecordContents contents,
-            TextMeasure measure) {
-        content.arrangeAsTopics();
+            DrawingInput input, StageScene scene, RecordContents contents, TextMeasure measure) {
+
         Layers layers = Layers.of(measure, input.snapshot());
-        SignRules rules = new SignRules(content, contents);
+        SignRules rules = new SignRules(scene, contents);
         FlowLayout flow = new FlowLayout(LAST_LINE);
         flow.setContents(contents);
-        content.outlook()
+        scene.outlook()
                 .producers()
                 .forEach(plan -> flow.await(plan.name(), "", List.of(plan.topic()), List.of()));
-        content.outlook()
+        scene.outlook()
                 .consumers()
                 .forEach(plan ->
                         flow.await(
@@ -60,41 +52,18 @@ public record FlowStage(StageContent content) implements Arrangement {
                                         .filter(topic -> !topic.isEmpty())
                                         .toList(),
                                 plan.topics()));
-        flow.setWords(
-                new FlowLayout.LogWords() {
-                    @Override
-                    public String nameOf(String id) {
-                        return content.nameOf(id);
-                    }
-
-                    @Override
-                    public long expected(String topic) {
-                        return content.outlook().logs().records().getOrDefault(topic, 0L);
-                    }
-
-                    @Override
-                    public void add(PartitionView partition, LogDrawing log, Box line) {
-                        LogSite site = new LogSite(log, List.of(), List.of(line), Map.of());
-                        rules.ofReplica(
-                                        partition,
-                                        log.row().log().node(),
-                                        log.row(),
-                                        log.row().cells(log.track().window()))
-                                .forEach(note -> site.add(layers.placer(), note));
-                    }
-                });
-        double height = flow.draw(layers.above(), layers.placer().taken(), input);
+        double height = flow.draw(layers.above(), layers.placer(), input, scene);
         List<DrawnElement> cards = layers.above().drawing(input.width(), height).elements();
         for (StageClient client :
-                Stream.concat(
-                                StageClient.left(content).stream(),
-                                StageClient.right(content).stream())
+                Stream.concat(StageClient.left(scene).stream(), StageClient.right(scene).stream())
                         .toList()) {
             List<Note> notes =
                     new ArrayList<>(
-                            client.view() == null ? List.of() : rules.ofClient(client.view()));
-            Stream.ofNullable(ClientState.of(client, content, contents))
-                    .map(state -> content.marked(state.note(client.name())))
+                            client.view() == null
+                                    ? List.of()
+                                    : rules.ofClientAndRequests(client.view()));
+            Stream.ofNullable(ClientState.of(client, scene, contents))
+                    .map(state -> scene.marked(state.note(client.name())))
                     .filter(Note::isNamed)
                     .forEach(notes::add);
             for (DrawnElement each :
@@ -103,13 +72,11 @@ public record FlowStage(StageContent content) implements Arrangement {
             }
         }
         TurnButtons.draw(
-                layers.above(), content, new Box(0, height - LAST_LINE, input.width(), LAST_LINE));
-        return layers.finish(
-                new FlowStage(content),
-                input.width(),
-                height,
-                Highlight.of(input.snapshot(), null),
-                contents);
+                layers.above(),
+                scene,
+                TurnButtons.OnCards.NONE,
+                new Box(0, height - LAST_LINE, input.width(), LAST_LINE));
+        return layers.finish(new FlowStage(scene), input.width(), height, contents);
     }
 
     /// The cards stand close together, so a note is on its own card if that has room.
@@ -135,5 +102,10 @@ public record FlowStage(StageContent content) implements Arrangement {
     @Override
     public Routes routes() {
         return Routes.NONE;
+    }
+
+    @Override
+    public TurnButtons.OnCards buttons() {
+        return TurnButtons.OnCards.NONE;
     }
 }

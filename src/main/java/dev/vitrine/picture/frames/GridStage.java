@@ -4,8 +4,7 @@ import static dev.vitrine.picture.shapes.NumberFormats.grouped;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.event.TopicPartition;
-import dev.vitrine.lesson.Reference;
-import dev.vitrine.lesson.Sign;
+import dev.vitrine.picture.frames.cards.BrokerCards;
 import dev.vitrine.picture.frames.cards.CardHeader;
 import dev.vitrine.picture.frames.cards.MajorityFrame;
 import dev.vitrine.picture.frames.cards.ReplicaShape;
@@ -16,21 +15,25 @@ import dev.vitrine.picture.frames.geometry.StageGeometry;
 import dev.vitrine.picture.frames.grid.Grid;
 import dev.vitrine.picture.frames.grid.GridButton;
 import dev.vitrine.picture.frames.grid.GridFrame;
+import dev.vitrine.picture.frames.grid.GridGroup;
+import dev.vitrine.picture.frames.grid.GridModel;
 import dev.vitrine.picture.frames.grid.GridRow;
 import dev.vitrine.picture.frames.grid.GridWires;
-import dev.vitrine.picture.frames.grid.Readers;
+import dev.vitrine.picture.frames.grid.HeldOnLanes;
+import dev.vitrine.picture.frames.grid.RowWindows;
 import dev.vitrine.picture.frames.parts.ClientPlaces;
 import dev.vitrine.picture.frames.parts.Countdowns;
 import dev.vitrine.picture.frames.parts.Legend;
 import dev.vitrine.picture.frames.parts.StageButton;
+import dev.vitrine.picture.frames.parts.StageLogs;
 import dev.vitrine.picture.frames.parts.TurnButtons;
 import dev.vitrine.picture.frames.wires.HeldFrames;
-import dev.vitrine.picture.frames.wires.HeldOnLanes;
 import dev.vitrine.picture.frames.wires.Routes;
 import dev.vitrine.picture.scene.Highlight;
+import dev.vitrine.picture.scene.NamedRows;
 import dev.vitrine.picture.scene.ReceivedRecords;
 import dev.vitrine.picture.scene.StageClient;
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.scene.ZoomLevel;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawingBuilder;
@@ -38,11 +41,10 @@ import dev.vitrine.picture.shapes.DrawingInput;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.Ink;
 import dev.vitrine.picture.shapes.Palette;
-import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.shapes.TakenPlaces;
 import dev.vitrine.picture.shapes.TextMeasure;
 import dev.vitrine.picture.shapes.Tint;
-import dev.vitrine.picture.signs.Dropped;
+import dev.vitrine.picture.signs.Note;
 import dev.vitrine.picture.signs.Place;
 import dev.vitrine.picture.signs.Placer;
 import dev.vitrine.projection.snapshot.Snapshot;
@@ -55,10 +57,8 @@ import dev.vitrine.projection.snapshot.Subject;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -66,58 +66,13 @@ import java.util.stream.Stream;
 /// a line below it for the legend or for buttons.
 public final class GridStage implements Arrangement {
 
-    /// The signs that only the cards have. A chapter that refers to one of them gets the cards.
-    private static final Set<Sign> ONLY_ON_CARDS =
-            EnumSet.of(
-                    Sign.DATABASE,
-                    Sign.EPOCH_RECORDS,
-                    Sign.CHANGED_LOG,
-                    Sign.ORDER,
-                    Sign.TABLE,
-                    Sign.INTERNAL_TOPIC,
-                    Sign.BATCH_BYTES,
-                    Sign.READERS,
-                    Sign.STOPPED,
-                    Sign.GAVE_UP,
-                    Sign.NEW_MEMBER,
-                    Sign.REPARTITION_TOPIC,
-                    Sign.STATE_STORE,
-                    Sign.CHANGELOG);
-
-    /// The signs that stand at records, which a low row does not show.
-    private static final Set<Sign> AT_RECORDS =
-            EnumSet.of(
-                    Sign.RECORDS,
-                    Sign.VALUE,
-                    Sign.MARKER,
-                    Sign.ABORTED,
-                    Sign.TRANSACTION,
-                    Sign.LAST_STABLE_OFFSET,
-                    Sign.TWICE,
-                    Sign.READ,
-                    Sign.SKIPPED,
-                    Sign.FAILURE,
-                    Sign.DEAD_LETTER,
-                    Sign.MOVED,
-                    Sign.KEY_ORDER,
-                    Sign.TIMES,
-                    Sign.UNREAD,
-                    Sign.LOCKED,
-                    Sign.ACCEPTED,
-                    Sign.AVAILABLE,
-                    Sign.ARCHIVED,
-                    Sign.DELIVERIES,
-                    Sign.ACL,
-                    Sign.OUT_OF_DATE,
-                    Sign.LATEST,
-                    Sign.TOMBSTONE,
-                    Sign.DELETED,
-                    Sign.SEGMENT,
-                    Sign.ACTIVE_SEGMENT);
-
     private static final double TOP = 12;
     private static final double LAST_LINE = 32;
     private static final double HEIGHT_MIN = 220;
+
+    /// A narrow stage scrolls as a whole, so its grid may take this much.
+    private static final double NARROW_HEIGHT = 560;
+
     private static final double PRODUCERS_SHARE = 0.135;
     private static final double PRODUCERS_MIN = 124;
     private static final double PRODUCERS_MAX = 190;
@@ -142,8 +97,8 @@ public final class GridStage implements Arrangement {
     /// @param wanted partitions of which one is to be in view
     public record View(@Nullable ZoomLevel level, int first, List<TopicPartition> wanted) {}
 
-    private final StageContent content;
     private final StageScene scene;
+    private final GridModel model;
     private final GridFrame frame;
     private final Box producers;
 
@@ -153,27 +108,31 @@ public final class GridStage implements Arrangement {
     private final ControllerStrip strip;
     private final List<CardHeader.Name> names = new ArrayList<>();
     private final List<ReplicaShape> replicaShapes = new ArrayList<>();
-    private GridWires wires;
+    private final double below;
+    private Routes routes = Routes.NONE;
 
-    /// @param band the height of the producers above the grid, on a narrow stage
+    /// @param bands 0 unless the stage is narrow
     public GridStage(
-            StageScene scene,
+            GridModel model,
             double width,
             double height,
             View view,
-            double band,
+            StageGeometry.Bands bands,
             TextMeasure measure) {
-        this.scene = scene;
-        this.content = scene.content();
+        double band = bands.above();
+        this.model = model;
+        this.scene = model.scene();
         double margin = Math.round(Math.clamp(width * 0.012, 10, 24));
-        strip = new ControllerStrip(margin, width - margin, content.controllers().size());
+        strip = new ControllerStrip(margin, width - margin, scene.controllers().size());
         double top = TOP + strip.height() + (band > 0 ? band + WIRE_GAP : 0);
-        double body = Math.max(HEIGHT_MIN, Math.floor(height) - top - LAST_LINE);
-        boolean hasProducers = !content.options().isLesson() || content.hasProducers();
+        double body =
+                Math.max(
+                        scene.isNarrow() ? NARROW_HEIGHT : HEIGHT_MIN,
+                        Math.floor(height) - top - LAST_LINE);
+        boolean hasProducers = !scene.options().isLesson() || scene.hasProducers();
         // Where the width is short, the producers give way to the brokers.
         hasProducers &=
-                !content.isNarrow()
-                        && width >= WITHOUT_BROKERS + content.brokers().size() * BROKER_MIN;
+                !scene.isNarrow() && width >= WITHOUT_BROKERS + scene.brokers().size() * BROKER_MIN;
         double left =
                 hasProducers
                         ? Math.round(
@@ -193,25 +152,13 @@ public final class GridStage implements Arrangement {
                         top,
                         Math.floor(width - margin - x),
                         body + (hasLineInFoot() ? LAST_LINE - BUTTON_GAP : 0));
-        frame = GridFrame.of(scene, area, view.level, view.first, view.wanted, measure);
-        wires = new GridWires(scene, frame, List.of());
-    }
-
-    /// Whether the grid has everything that a reference may mean.
-    static boolean shows(Reference reference) {
-        return reference.sign() == null || !ONLY_ON_CARDS.contains(reference.sign());
-    }
-
-    /// Whether only a row with the cells of its records can show what a reference means.
-    public static boolean needsCells(Reference reference) {
-        return reference.offsets() != null || AT_RECORDS.contains(reference.sign());
+        frame = new GridFrame(model, area, view.level, view.first, view.wanted, measure);
+        below = bands.below();
     }
 
     /// The rows in which a thing is.
     public static Stream<TopicPartition> partitionsOf(Subject thing, Snapshot snapshot) {
         return switch (thing) {
-            case Subject.OfPartition(String topic, int number) ->
-                    Stream.of(new TopicPartition(topic, number));
             case Subject.OfTopic(String name) ->
                     Stream.ofNullable(snapshot.topic(name))
                             .flatMap(topic -> topic.partitions().stream())
@@ -225,7 +172,7 @@ public final class GridStage implements Arrangement {
                             .flatMap(group -> group.members().stream())
                             .filter(member -> member.clientId().equals(name))
                             .flatMap(member -> member.assignment().stream());
-            default -> Stream.empty();
+            default -> NamedRows.partitionOf(thing);
         };
     }
 
@@ -235,50 +182,72 @@ public final class GridStage implements Arrangement {
 
     public StageDrawing draw(DrawingInput input, ReceivedRecords received, TextMeasure measure) {
         Layers layers = Layers.of(measure, input.snapshot());
-        DrawingBuilder below = layers.below();
+
         DrawingBuilder above = layers.above();
         Placer placer = layers.placer();
-        Highlight highlight = scene.highlight();
-        new Grid(scene, frame, below, above, input.palette(), placer).draw();
-        for (NodeView node : content.brokers()) {
-            if (!scene.joinsBrokers()) {
+        Highlight highlight = model.highlight();
+        RowWindows windows =
+                new Grid(
+                                model,
+                                frame,
+                                layers.below(),
+                                new StageLogs(
+                                        above,
+                                        input.palette(),
+                                        scene,
+                                        model.contents(),
+                                        input.highlight()),
+                                placer)
+                        .draw();
+        for (NodeView node : scene.brokers()) {
+            if (!model.joinsBrokers()) {
                 heading(above, placer, node);
             }
             addShapes(input.palette(), node);
         }
-        new MajorityFrame(above, content, highlight).draw(strip);
+        new MajorityFrame(above, scene, highlight).draw(strip);
         ClientColumns clients =
                 new ClientColumns(
-                        above, content, highlight, input.pointedOut(), received, scene.contents());
+                        above, scene, highlight, input.pointedOut(), received, model.contents());
         ClientPlaces places =
-                hasProducers()
-                        ? clients.drawProducers(content.isNarrow() ? producersAbove : besideRows())
-                        : new ClientPlaces();
-        clients.addNotes(placer, scene.rules()::ofClient);
-        wires = new GridWires(scene, frame, writers(places));
-        wires.draw(below);
-        new HeldOnLanes(above, content, wires, placer.taken()).draw(input.palette());
-        if (scene.readers().isEmpty() && content.options().showsInternals()) {
-            ColumnItem.Empty empty = ColumnItem.Empty.of(content, false);
+                scene.isNarrow()
+                        ? clients.draw(producersAbove, consumersBelow())
+                        : hasProducers()
+                                ? clients.drawProducers(besideRows(), true)
+                                : new ClientPlaces();
+        clients.addNotes(placer, model.rules()::ofClientAndRequests);
+        GridWires wires = new GridWires(model, frame, windows, writers(places), places);
+        wires.draw(layers.below(), placer);
+        routes = wires;
+        new HeldOnLanes(above, scene, wires, placer.taken()).draw(input.palette());
+        if (!scene.isNarrow() && model.readers().isEmpty() && scene.options().showsInternals()) {
+            ColumnItem.Empty empty = ColumnItem.Empty.of(scene, false);
             Box column = frame.readers();
             Box box = new Box(column.x(), column.y(), column.width(), empty.height());
             empty.draw(above, box, highlight, places);
         }
         lastLine(above, input.palette());
 
-        for (Reference each : content.options().references()) {
-            if (!shows(each)) {
-                SignMeaning meaning = new SignMeaning(each.sign(), each.subjects(), null, Ink.TEXT);
-                above.add(new Dropped(meaning, Dropped.Cause.NOT_IN_GRID).element(each.address()));
-            }
-        }
-        double height = producers.bottom() + LAST_LINE;
-        return layers.finish(this, input.width(), height, highlight, scene.contents());
+        double height = bottom() + LAST_LINE;
+        return layers.finish(this, input.width(), height, model.contents());
+    }
+
+    private Box consumersBelow() {
+        return new Box(
+                producersAbove.x(),
+                frame.area().bottom() + (below > 0 ? WIRE_GAP / 2 : 0),
+                producersAbove.width(),
+                below);
+    }
+
+    /// Where the last line begins.
+    private double bottom() {
+        return scene.isNarrow() ? consumersBelow().bottom() : producers.bottom();
     }
 
     /// The brokers' shared column is empty below its rows, so the last line lies there.
     private boolean hasLineInFoot() {
-        return content.joinsBrokers() && !content.isNarrow();
+        return model.joinsBrokers() && !scene.isNarrow();
     }
 
     private boolean hasProducers() {
@@ -288,11 +257,10 @@ public final class GridStage implements Arrangement {
     /// The producers stand beside the rows, unless they need more height.
     private Box besideRows() {
         double rows =
-                frame.rows().isEmpty() || content.options().isLesson()
+                frame.rows().isEmpty() || scene.options().isLesson()
                         ? producers.bottom()
                         : frame.rows().getLast().bottom();
-        double height =
-                Math.max(rows - producers.y(), (content.left().size() + 1) * PRODUCER_HEIGHT);
+        double height = Math.max(rows - producers.y(), (scene.left().size() + 1) * PRODUCER_HEIGHT);
         return new Box(
                 producers.x(),
                 producers.y(),
@@ -305,8 +273,7 @@ public final class GridStage implements Arrangement {
         Tint on = Grid.ground(node);
         double second = frame.hasTwoLines() ? column.y() + SECOND_Y : Double.NaN;
         CardHeader header =
-                CardHeader.ofColumn(
-                        drawing, content, node, column, on, column.y() + NAME_Y, second);
+                CardHeader.ofColumn(drawing, scene, node, column, on, column.y() + NAME_Y, second);
         names.add(header.name());
         header.draw();
         double height = DrawingBuilder.PILL_HEIGHT;
@@ -330,10 +297,13 @@ public final class GridStage implements Arrangement {
                                                 height),
                                         on))
                         .toList();
-        scene.rules().ofBroker(node).forEach(note -> placer.add(note, places));
-        new Countdowns(content)
+        model.rules().ofBroker(node).forEach(note -> placer.add(note, places));
+        BrokerCards.internalTopics(scene, node)
+                .filter(Note::isNamed)
+                .ifPresent(note -> placer.add(note, places));
+        new Countdowns(scene)
                 .of(node)
-                .filter(its -> its.isNamed() || !content.isFocused())
+                .filter(its -> its.isNamed() || !scene.isFocused())
                 .ifPresent(its -> its.add(drawing, placer, places));
     }
 
@@ -341,10 +311,10 @@ public final class GridStage implements Arrangement {
         Tint on = Grid.ground(node);
         for (GridRow row : frame.rows()) {
             PartitionView partition = row.partition();
-            if (!row.isFolded() && scene.shows(node.id(), partition)) {
-                Ink hue = Ink.hue(content.hue(partition.id()));
+            if (!row.isFolded() && model.shows(node.id(), partition)) {
+                Ink hue = Ink.hue(scene.hue(partition.id()));
                 Box box = frame.cells(row, node.id());
-                replicaShapes.add(ReplicaShape.of(content, palette, node, partition, box, hue, on));
+                replicaShapes.add(ReplicaShape.of(scene, palette, node, partition, box, hue, on));
             }
         }
     }
@@ -352,7 +322,7 @@ public final class GridStage implements Arrangement {
     /// The running producers with a card.
     private List<GridWires.Writer> writers(ClientPlaces places) {
         List<GridWires.Writer> writers = new ArrayList<>();
-        for (ClientView client : content.left()) {
+        for (ClientView client : scene.left()) {
             Box card = places.left(client.name());
             if (card != null && client.isHere()) {
                 writers.add(
@@ -360,7 +330,7 @@ public final class GridStage implements Arrangement {
                                 client.name(),
                                 card,
                                 client.writes(),
-                                content.snapshot().rights().denials().containsKey(client.name())));
+                                scene.snapshot().rights().denials().containsKey(client.name())));
             }
         }
         return writers;
@@ -374,34 +344,36 @@ public final class GridStage implements Arrangement {
         double right = Math.min(end, line.right() + MORE_WIDTH);
         double left = Math.max(0, Math.min(line.x(), right - LEGEND_MIN));
         Box legend = new Box(left, line.y(), right - left, LAST_LINE);
-        if (content.options().isLesson() && !frame.scrolls()) {
-            TurnButtons.draw(drawing, content, line.union(noteLine()).union(readersLine()));
-        } else if (content.options().isLesson()) {
+        if (scene.options().isLesson() && !frame.scrolls()) {
+            TurnButtons.draw(
+                    drawing, scene, buttons(), line.union(noteLine()).union(readersLine()));
+        } else if (scene.options().isLesson()) {
             double x = scrollButtons(drawing, noteLine());
-            TurnButtons.draw(drawing, content, new Box(x, line.y(), line.right() - x, LAST_LINE));
+            TurnButtons.draw(
+                    drawing, scene, buttons(), new Box(x, line.y(), line.right() - x, LAST_LINE));
         } else if (frame.scrolls()) {
             scrollButtons(drawing, line);
-        } else if (level().compareTo(ZoomLevel.LANES) >= 0) {
+        } else if (level() != ZoomLevel.MATRIX) {
             new Legend(drawing, palette, legend).ofLogs();
         } else {
             new Legend(drawing, palette, legend).ofReplicas();
         }
         List<StageButton.Hidden> hidden = new ArrayList<>();
         if (!hasProducers()) {
-            StageClient.left(content)
+            StageClient.left(scene)
                     .forEach(each ->
                             hidden.add(
                                     new StageButton.Hidden(
                                             each.name(), new Subject.OfClient(each.name()))));
         }
-        for (Readers each : frame.hidden()) {
+        for (GridGroup each : frame.hidden()) {
             Subject subject = Objects.requireNonNull(each.element().subject());
             hidden.add(new StageButton.Hidden(each.name(), subject));
         }
         if (!hidden.isEmpty()) {
-            double x = content.options().isLesson() ? readersLine().x() : end + BUTTON_GAP;
+            double x = scene.options().isLesson() ? readersLine().x() : end + BUTTON_GAP;
             ClientColumns.more(
-                    drawing, content, "hidden-consumers", hidden.size(), hidden, x, line.centreY());
+                    drawing, scene, "hidden-consumers", hidden.size(), hidden, x, line.centreY());
         }
     }
 
@@ -412,11 +384,7 @@ public final class GridStage implements Arrangement {
                         noteLine().y(),
                         MORE_WIDTH,
                         LAST_LINE)
-                : new Box(
-                        frame.readers().x(),
-                        producers.bottom(),
-                        frame.readers().width(),
-                        LAST_LINE);
+                : new Box(frame.readers().x(), bottom(), frame.readers().width(), LAST_LINE);
     }
 
     /// @return the right end
@@ -450,8 +418,8 @@ public final class GridStage implements Arrangement {
     }
 
     @Override
-    public StageContent content() {
-        return content;
+    public StageScene scene() {
+        return scene;
     }
 
     @Override
@@ -461,7 +429,7 @@ public final class GridStage implements Arrangement {
 
     @Override
     public List<Box> cards() {
-        return content.brokers().stream().map(node -> frame.column(node.id())).toList();
+        return scene.brokers().stream().map(node -> frame.column(node.id())).toList();
     }
 
     @Override
@@ -476,22 +444,29 @@ public final class GridStage implements Arrangement {
 
     @Override
     public Routes routes() {
-        return new GridRoutes(wires, level() == ZoomLevel.RECORDS);
+        return routes;
     }
 
     @Override
     public Box noteLine() {
         double width = frame.allBrokers().x() - producers.x() - BUTTON_GAP;
-        double y = producers.bottom() - (hasLineInFoot() ? BUTTON_GAP + 2 : 0);
+        double y = bottom() - (hasLineInFoot() ? BUTTON_GAP + 2 : 0);
         return new Box(producers.x(), y, width, LAST_LINE);
     }
 
     @Override
     public void drawHeld(DrawingBuilder drawing, DrawingInput input, TakenPlaces taken) {
-        if (content.options().showsInternals()) {
+        if (scene.options().showsInternals()) {
             List<Box> cards = new ArrayList<>(cards());
             IntStream.range(0, strip.count()).mapToObj(strip::card).forEach(cards::add);
-            HeldFrames.countAt(drawing, input.snapshot().traffic(), content.nodes(), cards);
+            HeldFrames.countAt(drawing, input.snapshot().traffic(), scene.nodes(), cards);
         }
+    }
+
+    @Override
+    public TurnButtons.OnCards buttons() {
+        return scene.isNarrow()
+                ? TurnButtons.OnCards.ALL
+                : TurnButtons.OnCards.BROKERS_AND_PRODUCERS;
     }
 }

@@ -1,8 +1,7 @@
 package dev.vitrine.picture.frames;
 
-import dev.vitrine.picture.scene.Highlight;
 import dev.vitrine.picture.scene.RecordContents;
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawingBuilder;
@@ -27,25 +26,21 @@ record Layers(DrawingBuilder below, DrawingBuilder above, DrawingBuilder top, Pl
 
     /// Places the notes, and then the words of the lesson and the marks of its question.
     StageDrawing finish(
-            Arrangement arrangement,
-            double width,
-            double height,
-            Highlight highlight,
-            RecordContents contents) {
-        StageContent content = arrangement.content();
+            Arrangement arrangement, double width, double height, RecordContents contents) {
+
+        StageScene scene = arrangement.scene();
         Box area = new Box(0, 0, width, height);
         placer.draw(area);
         Drawing cards = above.drawing(width, height);
         Callout callout = new Callout(top, placer.taken(), area);
-        Pins.draw(callout, cards, content);
-        AnswerMarks.draw(callout, below, cards, content.options().answers());
+        Pins.draw(callout, cards, scene);
+        AnswerMarks.draw(callout, below, cards, scene.options().answers());
         return new StageDrawing(
                 below.drawing(width, height),
                 cards,
                 top.drawing(width, height),
                 placer.taken(),
                 arrangement,
-                highlight,
                 contents);
     }
 }

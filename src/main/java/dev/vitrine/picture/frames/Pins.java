@@ -3,7 +3,7 @@ package dev.vitrine.picture.frames;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.picture.scene.NamedElements;
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawingBuilder;
@@ -52,26 +52,26 @@ public final class Pins {
     private Pins() {}
 
     /// A chart that replaces the brokers, with its pins.
-    public static Drawing onChart(Drawing chart, StageContent content, TextMeasure measure) {
+    public static Drawing onChart(Drawing chart, StageScene scene, TextMeasure measure) {
         DrawingBuilder drawing = new DrawingBuilder(measure);
         chart.shapes().forEach(drawing::add);
         chart.elements().forEach(drawing::add);
         Box area = new Box(0, 0, chart.width(), chart.height());
-        draw(new Callout(drawing, new TakenPlaces(drawing), area), chart, content);
+        draw(new Callout(drawing, new TakenPlaces(drawing), area), chart, scene);
         return drawing.drawing(chart.width(), chart.height());
     }
 
-    static void draw(Callout callout, Drawing stage, StageContent content) {
+    static void draw(Callout callout, Drawing stage, StageScene scene) {
         DrawingBuilder drawing = callout.drawing();
         List<Reference> pins =
-                content.options().references().stream()
+                scene.options().references().stream()
                         .filter(each -> each.sign() == Sign.PIN)
                         .toList();
         for (int i = 0; i < pins.size(); i++) {
             Reference pin = pins.get(i);
             List<End> ends =
                     pin.ends().stream()
-                            .flatMap(end -> end(end, stage, content.snapshot()).stream())
+                            .flatMap(end -> end(end, stage, scene.snapshot()).stream())
                             .toList();
             if (ends.isEmpty() || ends.size() < pin.ends().size()) {
                 continue;
@@ -132,6 +132,12 @@ public final class Pins {
     private static Box beside(End thing, String text, Callout callout, Drawing stage) {
         if (thing.role == DrawnElement.Role.RECORD) {
             return callout.drawAtRecords(thing.box, text, Ink.ACCENT);
+        }
+        if (thing.role == DrawnElement.Role.CLIENT) {
+            // On the card of another client, the word would seem to be about that one.
+            stage.elements().stream()
+                    .filter(each -> each.role() == thing.role && !each.bounds().equals(thing.box))
+                    .forEach(each -> callout.taken().reserve(each.bounds()));
         }
         boolean isLog = thing.role == DrawnElement.Role.REPLICA;
         return written(text, thing.box, stage)

@@ -6,14 +6,13 @@ import static dev.vitrine.text.Texts.say;
 import dev.vitrine.picture.frames.parts.Rings;
 import dev.vitrine.picture.frames.wires.HeldFrames;
 import dev.vitrine.picture.motion.records.RecordDots;
-import dev.vitrine.picture.motion.records.RequestDots;
+import dev.vitrine.picture.motion.timing.FreePlayPace;
 import dev.vitrine.picture.motion.timing.RecordFlow;
-import dev.vitrine.picture.scene.Highlight;
 import dev.vitrine.picture.scene.NamedElements;
 import dev.vitrine.picture.scene.Pulsing;
 import dev.vitrine.picture.scene.RecordContents;
-import dev.vitrine.picture.scene.StageContent;
 import dev.vitrine.picture.scene.StageOptions;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawingBuilder;
@@ -37,7 +36,6 @@ import java.util.List;
 /// The stage at rest, and how to put on it what moves.
 public final class StageDrawing {
 
-    private static final String SAMPLED = english("Only some requests are drawn.");
     private static final String DELIVERS =
             english("F10 delivers the selected message, or the one held longest.");
 
@@ -46,7 +44,7 @@ public final class StageDrawing {
     private final Drawing top;
     private final TakenPlaces taken;
     private final Arrangement arrangement;
-    private final Highlight highlight;
+
     private final RecordContents contents;
 
     /// The rings, and the shapes of a lesson with its dimming. They are the same in each frame;
@@ -62,14 +60,13 @@ public final class StageDrawing {
             Drawing top,
             TakenPlaces taken,
             Arrangement arrangement,
-            Highlight highlight,
             RecordContents contents) {
         this.below = below;
         this.above = above;
         this.top = top;
         this.taken = taken;
         this.arrangement = arrangement;
-        this.highlight = highlight;
+
         this.contents = contents;
     }
 
@@ -85,31 +82,31 @@ public final class StageDrawing {
         return arrangement;
     }
 
-    public StageContent content() {
-        return arrangement.content();
+    public StageScene scene() {
+        return arrangement.scene();
     }
 
     /// The same with other wires and cards.
     public StageDrawing with(Drawing wires, Drawing cards) {
-        return new StageDrawing(wires, cards, top, taken, arrangement, highlight, contents);
+        return new StageDrawing(wires, cards, top, taken, arrangement, contents);
     }
 
     /// The complete drawing, with what moves at its place at a moment.
     ///
-    /// @param ways the records on their way in a lesson
+    /// @param ways the records on their way
+
     public Drawing at(DrawingInput input, List<RecordFlow.Way> ways, TextMeasure measure) {
-        StageOptions options = content().options();
+        StageOptions options = scene().options();
         DrawingBuilder moving = new DrawingBuilder(measure);
-        if (options.isLesson()) {
-            new RecordDots(arrangement.routes(), content(), contents, arrangement.replicaShapes())
-                    .draw(moving, ways, input, above.elements());
-        } else {
-            drawRequests(moving, input);
+        new RecordDots(arrangement.routes(), scene(), contents, arrangement.replicaShapes())
+                .draw(moving, ways, input, above.elements());
+        if (!options.isLesson()) {
+            notOnTheirWay(moving, input);
         }
         Drawing between = moving.drawing(input.width(), above.height());
         DrawingBuilder standing = new DrawingBuilder(measure);
         arrangement.drawHeld(standing, input, taken.with(standing));
-        Pulsing.draw(standing, above.elements(), input, content().pulsingEndMs());
+        Pulsing.draw(standing, above.elements(), input, scene().pulsingEndMs());
         if (options.lit() != null) {
             NamedElements.of(
                             options.lit(),
@@ -123,8 +120,8 @@ public final class StageDrawing {
                         ? joined(still.shapes, between.shapes(), top.shapes(), onTop.shapes())
                         : joined(
                                 below.shapes(),
-                                between.shapes(),
                                 above.shapes(),
+                                between.shapes(),
                                 top.shapes(),
                                 onTop.shapes(),
                                 still.rings.shapes());
@@ -156,11 +153,11 @@ public final class StageDrawing {
             DrawingBuilder pointing = new DrawingBuilder(measure);
             Rings.draw(pointing, above.elements(), pointedOut(input));
             Drawing rings = pointing.drawing(input.width(), above.height());
-            List<DrawnElement> bright = content().isFocused() ? List.of() : rings.elements();
+            List<DrawnElement> bright = scene().isFocused() ? List.of() : rings.elements();
             known =
                     new Rest(
                             rings,
-                            content().options().isLesson()
+                            scene().options().isLesson()
                                     ? arrangement
                                             .dimming(bright, above.elements())
                                             .apply(List.of(below, above))
@@ -171,27 +168,31 @@ public final class StageDrawing {
     }
 
     private List<Subject> pointedOut(DrawingInput input) {
-        return content().options().isLesson()
+        return scene().options().isLesson()
                 ? Dimming.withTopics(input.pointedOut(), input.snapshot())
                 : input.pointedOut();
     }
 
-    /// The requests in flight, and a note on those that are not drawn.
-    private void drawRequests(DrawingBuilder moving, DrawingInput input) {
+    /// A note on the requests that wait, or on why no records travel.
+    private void notOnTheirWay(DrawingBuilder moving, DrawingInput input) {
         FrameTraffic traffic = input.snapshot().traffic();
-        boolean isSampled =
-                new RequestDots(arrangement.routes(), content(), highlight).draw(moving, input)
-                        || input.snapshot().sampled();
         if (!HeldFrames.summary(traffic, true).isEmpty()) {
-            frames(moving, traffic, isSampled);
-        } else if (isSampled) {
+            frames(moving, traffic);
+        } else if (!input.isStill()
+                && !scene().isNarrow()
+                && FreePlayPace.isTooFast(input.snapshot())) {
             note(
                     moving,
-                    "sampled",
-                    say("requests are sampled"),
+                    "too-fast",
+                    moving.fit(
+                            say("too fast to follow"),
+                            arrangement.noteLine().width(),
+                            TextStyle.SMALL),
                     Ink.MUTED,
-                    "SAMPLED",
-                    say(SAMPLED));
+                    "TOO_FAST",
+                    say(
+                            "Above %s records a second, no record travels in the picture.",
+                            FreePlayPace.RECORDS_PER_SECOND_MAX));
         }
     }
 
@@ -205,15 +206,13 @@ public final class StageDrawing {
     }
 
     /// The number of held and delayed frames.
-    private void frames(DrawingBuilder builder, FrameTraffic traffic, boolean isSampled) {
+    private void frames(DrawingBuilder builder, FrameTraffic traffic) {
         double room = arrangement.noteLine().width();
-        String prefix = isSampled ? say("sampled") + "; " : "";
-        String whole = prefix + HeldFrames.summary(traffic, false);
+
+        String whole = HeldFrames.summary(traffic, false);
         boolean fits = builder.width(whole, TextStyle.SMALL) <= room;
-        String words = fits ? whole : prefix + HeldFrames.summary(traffic, true);
-        String tip =
-                say("Waiting: %s\n%s", whole, say(DELIVERS))
-                        + (isSampled ? "\n" + say(SAMPLED) : "");
+        String words = fits ? whole : HeldFrames.summary(traffic, true);
+        String tip = say("Waiting: %s\n%s", whole, say(DELIVERS));
         note(
                 builder,
                 "frames",

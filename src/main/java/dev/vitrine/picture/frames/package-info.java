@@ -1,18 +1,7 @@
-/// The stage: clients, brokers with their logs, groups, and the requests between them. It computes
-/// shapes and elements from a snapshot, and knows nothing of the engine.
+/// The arrangements of the stage: [GridStage], [CardStage] and [FlowStage]. Each fills the `Layers`
+/// of a [StageDrawing], which rests and is reused. [CardFit] chooses between the grid and the
+/// cards.
 ///
-/// `StageLayout` draws a snapshot. It chooses an `Arrangement`: `GridStage`, `CardStage` or
-/// `FlowStage`. The arrangement fills the `Layers` of a `StageDrawing`, which rests and is reused
-/// while its `DrawingKey` stays the same. `StageMotion` leads from one drawing to the next.
-///
-/// Each package uses only those before it:
-///
-/// 1. `content`: what is on the stage, without pixels
-/// 2. `rule`: what is true and worth saying there, as notes
-/// 3. `geometry`: where the cards are
-/// 4. `part`: what all cards are made of
-/// 5. `row`: the marks at a log
-/// 6. `broker` and `client`: the cards
-/// 7. `wire`: the lines between the cards, and what moves on them
-/// 8. `chart`: pictures that take the whole stage
+/// `geometry`, `cards` and `wires` belong to the cards, and `grid` and `topics` to the other two.
+/// All use `parts` and `clients`. The `charts` take the whole stage.
 package dev.vitrine.picture.frames;

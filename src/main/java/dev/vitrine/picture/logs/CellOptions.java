@@ -7,8 +7,6 @@ import java.util.List;
 /// @param valueWidth of the widest value in other rows, so that all rows show values or none
 /// @param otherKeys those that other rows of the topic may have, so that all are cut alike
 /// @param tab the width that the offset takes at the left of a cell; 0 for none
-/// @param keepsFoot whether a record that is out of date has room for [OutOfDateWords]
-public record CellOptions(
-        double valueWidth, List<String> otherKeys, double tab, boolean keepsFoot) {
-    static final CellOptions ALONE = new CellOptions(0, List.of(), 0, true);
+public record CellOptions(double valueWidth, List<String> otherKeys, double tab) {
+    static final CellOptions ALONE = new CellOptions(0, List.of(), 0);
 }

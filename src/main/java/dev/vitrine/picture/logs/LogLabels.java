@@ -53,7 +53,15 @@ public final class LogLabels {
     /// Writes the offset of each cell on a line.
     public void offsets(double centreY) {
         long end = Math.min(window.to(), log.logEndOffset());
-        for (long offset = window.from(); offset < end; offset++) {
+        // Wide numbers stand only at every second or third cell, and not at the ends of the row.
+        long step =
+                (long)
+                        Math.ceil(
+                                (drawing.width(NumberFormats.grouped(end), TextStyle.MONO) + HALO)
+                                        / window.pitch());
+        for (long offset = window.from() + step / 2;
+                offset < Math.min(end, window.to() - step / 2);
+                offset += step) {
             centred(track.cell(offset).centreX(), centreY, NumberFormats.grouped(offset), quiet());
         }
     }

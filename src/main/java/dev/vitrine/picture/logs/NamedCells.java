@@ -70,9 +70,6 @@ record NamedCells(
                                         key -> drawing.width(key, TextStyle.STRONG)))
                         .orElse("");
         Map<Long, Double> outOfDate = new OutOfDateWords(row, track).heights();
-        if (!options.keepsFoot()) {
-            outOfDate.replaceAll((_, _) -> 0.0);
-        }
         return new NamedCells(
                 track, row.role(), outOfDate, names, fit, row.hue() == LogRow.BY_EPOCH, widest);
     }

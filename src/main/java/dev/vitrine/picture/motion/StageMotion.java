@@ -71,7 +71,7 @@ public final class StageMotion {
         if (zooms
                 || (isFree
                         && !isResized
-                        && there.content().options().isLesson()
+                        && there.scene().options().isLesson()
                         && MovingShapes.differ(here.above(), there.above()))) {
             from = here;
             isZoom = zooms;

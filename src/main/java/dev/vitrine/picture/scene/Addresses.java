@@ -16,13 +16,13 @@ import java.util.List;
 import java.util.Optional;
 
 /// What the signs of addresses need to know about a producer.
-public record Addresses(StageContent content, ClientView producer) {
+public record Addresses(StageScene scene, ClientView producer) {
     static final String BOOTSTRAP = "bootstrap.servers";
 
     /// The broker whose address it started with, if that was its only one and the stage shows it. A
     /// step with references shows it only for the producers that it names.
     public Optional<NodeView> bootstrap() {
-        StageOptions options = content.options();
+        StageOptions options = scene.options();
         Subject subject = new Subject.OfClient(producer.name());
         boolean isShown =
                 producer.isHere()
@@ -32,14 +32,14 @@ public record Addresses(StageContent content, ClientView producer) {
                                 || options.refersTo(Sign.BOOTSTRAP_SERVER, subject)
                                 || options.refersTo(Sign.ADDRESSES, subject));
         String address = producer.settings().getOrDefault(BOOTSTRAP, "");
-        return content.brokers().stream()
+        return scene.brokers().stream()
                 .filter(node -> isShown && address.endsWith(":" + node.brokerPort()))
                 .findFirst();
     }
 
     /// The leaders in its metadata.
     public List<Leader> leaders() {
-        ClientMetadata metadata = content.snapshot().metadataOf(producer.name());
+        ClientMetadata metadata = scene.snapshot().metadataOf(producer.name());
         return metadata == null
                 ? List.of()
                 : metadata.leaders().stream().filter(leader -> leader.node() >= 0).toList();
@@ -48,18 +48,18 @@ public record Addresses(StageContent content, ClientView producer) {
     /// The partitions that it cannot reach on a broker, because the broker advertises a wrong
     /// address. None while it has nothing to send, or a broker has its records.
     public List<TopicPartition> unreachable(int node) {
-        NodeView broker = content.snapshot().node(node);
+        NodeView broker = scene.snapshot().node(node);
         Produced totals = producer.produced();
         boolean isStuck =
                 broker != null
                         && broker.isUp()
                         && !broker.isAdvertised()
-                        && content.options().explains(Term.ADVERTISED_ADDRESS)
+                        && scene.options().explains(Term.ADVERTISED_ADDRESS)
                         && totals != null
                         && totals.pending() > 0
                         && producer.delivery().attempts().stream()
                                 .noneMatch(each -> each.result() == Delivery.Result.WAITING);
-        return content.rowsOn(node).stream()
+        return scene.rowsOn(node).stream()
                 .filter(each -> isStuck && each.leader() == node)
                 .map(PartitionView::id)
                 .filter(id -> id.topic().equals(producer.topic()))

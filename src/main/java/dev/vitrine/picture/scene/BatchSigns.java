@@ -10,7 +10,7 @@ import java.util.List;
 
 /// Decides which signs of batching the stage shows. They take much room, so a lesson has them only
 /// where batches are its subject.
-public record BatchSigns(StageContent content) {
+public record BatchSigns(StageScene scene) {
 
     /// A batch that waits so long is there long enough to be read.
     private static final long READABLE_MS = 1_000;
@@ -18,12 +18,12 @@ public record BatchSigns(StageContent content) {
     /// Whether a text refers to one of the signs. In a lesson without references the settings of
     /// the producers tell.
     public boolean areTheSubject() {
-        StageOptions options = content.options();
+        StageOptions options = scene.options();
         if (!options.isLesson()) {
             return false;
         }
-        if (content.isFocused()) {
-            return content.chapterNames(
+        if (scene.isFocused()) {
+            return scene.chapterNames(
                     Sign.BATCH_SETTINGS, Sign.LINGERING, Sign.BATCH_COSTS, Sign.BATCH_BYTES);
         }
         return options.explains(Term.BATCH)
@@ -32,7 +32,7 @@ public record BatchSigns(StageContent content) {
 
     /// Whether the cards have the settings: also where only they tell producers apart.
     public boolean showsSettings() {
-        StageOptions options = content.options();
+        StageOptions options = scene.options();
         return areTheSubject()
                 || (options.explains(Term.LINGERING)
                         && settings().stream().map(BatchSettings::texts).distinct().count() > 1);
@@ -44,24 +44,24 @@ public record BatchSigns(StageContent content) {
         }
         return refersTo(Sign.LINGERING, producer)
                 || (hasRoom
-                        && !content.isFocused()
+                        && !scene.isFocused()
                         && areTheSubject()
                         && new BatchSettings(producer.settings()).lingerMs() >= READABLE_MS);
     }
 
     public boolean refersTo(Sign sign, ClientView producer) {
-        return content.options().refersTo(sign, new Subject.OfClient(producer.name()));
+        return scene.options().refersTo(sign, new Subject.OfClient(producer.name()));
     }
 
     /// Whether stored batches have bars for their sizes.
     public boolean showsBytes() {
-        return content.options().references().stream()
+        return scene.options().references().stream()
                         .anyMatch(each -> each.sign() == Sign.BATCH_BYTES)
                 || (areTheSubject() && settings().stream().anyMatch(BatchSettings::compresses));
     }
 
     private List<BatchSettings> settings() {
-        return content.left().stream()
+        return scene.left().stream()
                 .filter(each -> each.inApp() && each.produces())
                 .map(each -> new BatchSettings(each.settings()))
                 .toList();

@@ -12,7 +12,6 @@ import dev.vitrine.tools.Tool;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Finds out from the lesson file whether it matters in a chapter which broker has a log.
@@ -56,6 +55,8 @@ final class BrokerNeeds {
                     Sign.BOOTSTRAP_SERVER,
                     Sign.ADDRESSES,
                     Sign.ADVERTISED_ADDRESS,
+                    Sign.INTERNAL_TOPIC,
+                    Sign.EPOCH_RECORDS,
                     Sign.AUTO_CREATE);
 
     /// The tools whose output names brokers.
@@ -66,31 +67,13 @@ final class BrokerNeeds {
                     Tool.LEADER_ELECTION,
                     Tool.METADATA_QUORUM);
 
-    /// A text may speak of the copies without a reference.
-    private static final Pattern WORDS = Pattern.compile("(?i)brokers|repli[ck]|leader|follower");
-
-    /// These need a wide column, so a word alone does not bring the copies.
-    private static final Set<Sign> NEED_ROOM =
-            EnumSet.of(
-                    Sign.MARKER,
-                    Sign.ABORTED,
-                    Sign.LAST_STABLE_OFFSET,
-                    Sign.ACL,
-                    Sign.OUT_OF_DATE,
-                    Sign.SEGMENT);
-
     private BrokerNeeds() {}
 
     /// @param actions with those of earlier chapters, because a fault lasts
     static boolean exist(List<Step> steps, List<Reference> references, List<Action> actions) {
         return references.stream().anyMatch(BrokerNeeds::namesBroker)
                 || actions.stream().anyMatch(BrokerNeeds::actsOnBroker)
-                || steps.stream().anyMatch(BrokerNeeds::pointsAtBroker)
-                || (references.stream().noneMatch(each -> NEED_ROOM.contains(each.sign()))
-                        && steps.stream()
-                                .anyMatch(step ->
-                                        WORDS.matcher(step.narration() + step.explanation())
-                                                .find()));
+                || steps.stream().anyMatch(BrokerNeeds::pointsAtBroker);
     }
 
     private static boolean namesBroker(Reference reference) {

@@ -75,20 +75,20 @@ public record Exchange(ClientView producer, Kind kind, Attempt attempt, int held
     }
 
     /// Those of all producers. With the internals the stage shows each frame instead.
-    public static List<Exchange> of(StageContent content) {
+    public static List<Exchange> of(StageScene scene) {
         List<Exchange> all = new ArrayList<>();
-        if (!content.options().showsInternals()) {
-            for (ClientView client : content.left()) {
-                if (client.produces() && !isDenied(content, client.name(), client.topic())) {
-                    all.addAll(of(content, client));
+        if (!scene.options().showsInternals()) {
+            for (ClientView client : scene.left()) {
+                if (client.produces() && !isDenied(scene, client.name(), client.topic())) {
+                    all.addAll(of(scene, client));
                 }
             }
         }
         return all;
     }
 
-    private static List<Exchange> of(StageContent content, ClientView producer) {
-        List<Exchange> stopped = producer.isHere() ? stopped(content, producer) : List.of();
+    private static List<Exchange> of(StageScene scene, ClientView producer) {
+        List<Exchange> stopped = producer.isHere() ? stopped(scene, producer) : List.of();
         List<Exchange> all = new ArrayList<>();
         Delivery delivery = producer.delivery();
         for (Attempt each : delivery.attempts()) {
@@ -103,30 +103,30 @@ public record Exchange(ClientView producer, Kind kind, Attempt attempt, int held
             // An arrow from a broker that is down would look like a new answer.
             boolean isOver =
                     each.result() == Delivery.Result.STORED
-                            ? !content.isUp(each.node()) || !showsPastTries(content)
+                            ? !scene.isUp(each.node()) || !showsPastTries(scene)
                             : isStoredLater(each, delivery)
-                                    && !showsPastTries(content)
-                                    && !content.names(Sign.INJECTED);
+                                    && !showsPastTries(scene)
+                                    && !scene.names(Sign.INJECTED);
             // The answer comes when the records have arrived in the picture.
             boolean isEarly =
-                    each.result() == Delivery.Result.STORED && content.isOnItsWay(producer.name());
+                    each.result() == Delivery.Result.STORED && scene.isOnItsWay(producer.name());
             if (isShown && !isStopped && !isOver && !isEarly) {
                 all.add(new Exchange(producer, kind(each.result()), each, 0));
             }
         }
         all.addAll(stopped);
-        if (!content.wants(Sign.BARRIER) && all.stream().anyMatch(each -> !each.kind.isBroken())) {
+        if (!scene.wants(Sign.BARRIER) && all.stream().anyMatch(each -> !each.kind.isBroken())) {
             // Two tries are two moments.
             all.removeIf(each -> each.kind.isBroken());
         }
         if (all.stream().allMatch(each -> each.kind.isBroken())) {
-            MetadataQuestion.of(content, producer).ifPresent(all::add);
+            MetadataQuestion.of(scene, producer).ifPresent(all::add);
         }
         return all;
     }
 
-    private static boolean showsPastTries(StageContent content) {
-        return content.wants(
+    private static boolean showsPastTries(StageScene scene) {
+        return scene.wants(
                 Sign.ANSWER, Sign.SENT_AGAIN, Sign.TWICE, Sign.BARRIER, Sign.STATE, Sign.OVERTAKEN);
     }
 
@@ -151,20 +151,20 @@ public record Exchange(ClientView producer, Kind kind, Attempt attempt, int held
     }
 
     /// What a fault or a quota stops now, at most one for each broker.
-    private static List<Exchange> stopped(StageContent content, ClientView producer) {
+    private static List<Exchange> stopped(StageScene scene, ClientView producer) {
         List<Held> frames =
-                content.snapshot().traffic().heldByFaults().stream()
+                scene.snapshot().traffic().heldByFaults().stream()
                         .filter(each -> each.client().equals(producer.name()) && isProduce(each))
                         .toList();
-        List<PartitionUse> uses = PartitionUse.ofProducer(content, producer);
+        List<PartitionUse> uses = PartitionUse.ofProducer(scene, producer);
         List<Exchange> all = new ArrayList<>();
-        for (NodeView broker : content.brokers()) {
+        for (NodeView broker : scene.brokers()) {
             int node = broker.id();
             List<TopicPartition> ids =
                     uses.stream().filter(use -> use.node() == node).map(PartitionUse::id).toList();
             Attempt first = new Attempt(node, ids, Delivery.Result.WAITING, "", 1);
             int held = (int) frames.stream().filter(each -> each.to() == node).count();
-            List<TopicPartition> unreachable = new Addresses(content, producer).unreachable(node);
+            List<TopicPartition> unreachable = new Addresses(scene, producer).unreachable(node);
             if (frames.stream().anyMatch(each -> each.from() == node)) {
                 Attempt last = newestAt(producer.delivery(), node);
                 Attempt answered =
@@ -173,22 +173,22 @@ public record Exchange(ClientView producer, Kind kind, Attempt attempt, int held
                 all.add(new Exchange(producer, Kind.ANSWER_HELD, answered, 0));
             } else if (held > 0) {
                 all.add(new Exchange(producer, Kind.REQUEST_HELD, first, held));
-            } else if (!ids.isEmpty() && isCut(content, producer.name(), node)) {
+            } else if (!ids.isEmpty() && isCut(scene, producer.name(), node)) {
                 all.add(new Exchange(producer, Kind.CUT, first, 0));
             } else if (!unreachable.isEmpty()) {
                 Attempt tried = new Attempt(node, unreachable, Delivery.Result.WAITING, "", 1);
                 all.add(new Exchange(producer, Kind.WRONG_ADDRESS, tried, 0));
             } else if (!ids.isEmpty()) {
-                throttled(content, producer, first).ifPresent(all::add);
+                throttled(scene, producer, first).ifPresent(all::add);
             }
         }
         return all;
     }
 
     private static Optional<Exchange> throttled(
-            StageContent content, ClientView producer, Attempt next) {
+            StageScene scene, ClientView producer, Attempt next) {
         Produced totals = producer.produced();
-        return content
+        return scene
                 .snapshot()
                 .throttling()
                 .pauses(producer.name(), QuotaKey.PRODUCER_BYTE_RATE)
@@ -208,8 +208,8 @@ public record Exchange(ClientView producer, Kind kind, Attempt attempt, int held
     }
 
     /// Whether a client may not use a topic. Then its line ends before the broker.
-    public static boolean isDenied(StageContent content, String client, String topic) {
-        return switch (content.snapshot().rights().denials().get(client)) {
+    public static boolean isDenied(StageScene scene, String client, String topic) {
+        return switch (scene.snapshot().rights().denials().get(client)) {
             case Denial.OfRight right ->
                     right.isOfTopic(topic) || !right.resourceType().equals(AclRule.TOPIC);
             case Denial.OfLogin _ -> true;
@@ -222,8 +222,8 @@ public record Exchange(ClientView producer, Kind kind, Attempt attempt, int held
                 && (frame.from() == Event.OUTSIDE || frame.to() == Event.OUTSIDE);
     }
 
-    public static boolean isCut(StageContent content, String client, int node) {
-        return content.snapshot()
+    public static boolean isCut(StageScene scene, String client, int node) {
+        return scene.snapshot()
                 .traffic()
                 .faults()
                 .isCut(NumberedName.endOf(client), LinkEnd.of(node));
@@ -256,8 +256,8 @@ public record Exchange(ClientView producer, Kind kind, Attempt attempt, int held
 
     /// Whether the cells of the records lie on the line. In a topic with several partitions the
     /// stage does not know which records a request has.
-    public boolean showsRecords(StageContent content) {
-        TopicView topic = content.snapshot().topic(producer.topic());
+    public boolean showsRecords(StageScene scene) {
+        TopicView topic = scene.snapshot().topic(producer.topic());
         Produced totals = Objects.requireNonNullElse(producer.produced(), Produced.NOTHING);
         return topic != null
                 && kind != Kind.METADATA

@@ -1,5 +1,7 @@
 package dev.vitrine.picture.scene;
 
+import dev.vitrine.event.TopicPartition;
+
 import java.util.Map;
 import java.util.Set;
 
@@ -8,11 +10,18 @@ import java.util.Set;
 /// @param records how many the fullest partition may have
 /// @param partitions only of topics that the chapter makes, enlarges or deletes
 /// @param keys those of the producers, and those of single actions, like `values`
+/// @param written the partitions that get records from the actions
 public record ExpectedLogs(
         Map<String, Long> records,
         Map<String, Integer> partitions,
         Map<String, Set<String>> keys,
-        Map<String, Set<String>> values) {
+        Map<String, Set<String>> values,
+        Set<TopicPartition> written) {
     public static final ExpectedLogs NONE =
-            new ExpectedLogs(Map.of(), Map.of(), Map.of(), Map.of());
+            new ExpectedLogs(Map.of(), Map.of(), Map.of(), Map.of(), Set.of());
+
+    /// Whether the records of its topic all go to other partitions.
+    public boolean staysEmpty(TopicPartition id) {
+        return records.getOrDefault(id.topic(), 0L) > 0 && !written.contains(id);
+    }
 }

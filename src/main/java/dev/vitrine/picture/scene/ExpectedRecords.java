@@ -54,7 +54,8 @@ final class ExpectedRecords {
                 fullest(),
                 Collections.unmodifiableMap(changed),
                 Collections.unmodifiableMap(keys),
-                Collections.unmodifiableMap(values));
+                Collections.unmodifiableMap(values),
+                Collections.unmodifiableSet(records.keySet()));
     }
 
     private static void remember(Map<String, Set<String>> texts, String topic, List<String> more) {
@@ -122,10 +123,13 @@ final class ExpectedRecords {
     void addResults(ConsumerPlan plan) {
         long read =
                 plan.topics().stream().mapToLong(topic -> fullest().getOrDefault(topic, 0L)).sum();
-        records.merge(
-                new TopicPartition(plan.output().topic(), 0),
-                read * (plan.output().isTransactional() ? 2 : 1),
-                Math::max);
+        String topic = plan.output().topic();
+        for (int i = 0; i < Math.max(1, partitions.getOrDefault(topic, 1)); i++) {
+            records.merge(
+                    new TopicPartition(topic, i),
+                    read * (plan.output().isTransactional() ? 2 : 1),
+                    Math::max);
+        }
     }
 
     /// The answer to a question needs its place, also after the last record.

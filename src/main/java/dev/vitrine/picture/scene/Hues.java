@@ -1,7 +1,6 @@
 package dev.vitrine.picture.scene;
 
 import dev.vitrine.event.TopicPartition;
-import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.TopicView;
 
 import java.util.HashMap;
@@ -9,51 +8,46 @@ import java.util.List;
 import java.util.Map;
 
 /// Gives each partition on the stage the number of its colour.
-final class Hues {
+///
+/// @param ordinals of the topics
+/// @param firstRows the hue of each topic's first row, where the rows are counted through
+/// @param coloursTopics whether all partitions of a topic have one colour
+record Hues(
+        Map<String, Integer> ordinals,
+        Map<String, Integer> firstRows,
+        boolean coloursTopics,
+        boolean isLesson) {
     private static final int PER_TOPIC = 3;
 
-    /// With more partitions in the grid, each topic has one colour.
+    /// With more partitions, each topic has one colour.
     private static final int COLOURED_PARTITIONS_MAX = 6;
 
-    private final Map<String, Integer> ordinals = new HashMap<>();
-
-    /// The hue of each topic's first row, where the rows are counted through.
-    private final Map<String, Integer> firstRows = new HashMap<>();
-
-    private final boolean isLesson;
-    private boolean coloursTopics;
-
-    Hues(Snapshot snapshot, boolean isLesson) {
-        this.isLesson = isLesson;
-        snapshot.topics().forEach(topic -> ordinals.put(topic.name(), topic.ordinal()));
-    }
-
-    /// No two rows of a small grid look alike.
-    void arrangeAsGrid(StageContent content) {
-        coloursTopics = content.rowsOfChapter() > COLOURED_PARTITIONS_MAX;
-        if (!coloursTopics
-                && content.rowsOfChapter() > PER_TOPIC
-                && content.leftOut().keepsChapter()) {
+    /// @param inARow topics that stand side by side. All have as many partitions as the first
+    static Hues of(StageScene scene, List<String> inARow) {
+        Map<String, Integer> ordinals = new HashMap<>();
+        scene.snapshot().topics().forEach(topic -> ordinals.put(topic.name(), topic.ordinal()));
+        Map<String, Integer> firstRows = new HashMap<>();
+        boolean coloursTopics = scene.rowsOfChapter() > COLOURED_PARTITIONS_MAX;
+        if (!inARow.isEmpty()) {
+            TopicView first = scene.snapshot().topic(inARow.getFirst());
+            int partitions = first == null ? 1 : first.partitions().size();
+            coloursTopics = inARow.size() * partitions > COLOURED_PARTITIONS_MAX;
+            for (int i = 0; i < inARow.size(); i++) {
+                firstRows.put(inARow.get(i), coloursTopics ? i : i * partitions);
+            }
+        } else if (!coloursTopics
+                && scene.rowsOfChapter() > PER_TOPIC
+                && scene.leftOut().keepsChapter()) {
             int row = 0;
-            for (TopicView topic : content.topics()) {
+            for (TopicView topic : scene.topics()) {
                 firstRows.put(topic.name(), row);
                 row +=
                         Math.max(
                                 topic.partitions().size(),
-                                content.outlook()
-                                        .logs()
-                                        .partitions()
-                                        .getOrDefault(topic.name(), 0));
+                                scene.outlook().logs().partitions().getOrDefault(topic.name(), 0));
             }
         }
-    }
-
-    /// The same for some topics side by side. All have as many partitions as the first.
-    void arrangeInARow(List<String> topics, int partitions) {
-        coloursTopics = topics.size() * partitions > COLOURED_PARTITIONS_MAX;
-        for (int i = 0; i < topics.size(); i++) {
-            firstRows.put(topics.get(i), coloursTopics ? i : i * partitions);
-        }
+        return new Hues(ordinals, firstRows, coloursTopics, scene.options().isLesson());
     }
 
     /// A lesson takes the later hues only where the first ones are too few.

@@ -16,13 +16,13 @@ import java.util.List;
 import java.util.Objects;
 
 /// Finds the acknowledged records of a topic that have a key.
-public record KeyedRecords(StageContent content, RecordContents contents) {
+public record KeyedRecords(StageScene scene, RecordContents contents) {
     /// The most records that count for each producer, from its newest.
     private static final int RECORDS_MAX = 64;
 
     /// In the order in which the producer sent them.
     public List<RecordFate> of(String producer) {
-        ClientView view = content.snapshot().client(producer);
+        ClientView view = scene.snapshot().client(producer);
         Produced results = view == null ? null : view.produced();
         long sent = results == null ? 0 : results.sent();
         List<RecordFate> fates = new ArrayList<>();
@@ -46,7 +46,7 @@ public record KeyedRecords(StageContent content, RecordContents contents) {
     /// key. If they are all in one partition, those that the step's texts name by their offsets.
     public List<RecordFate> comparedWith(RecordFate record) {
         List<RecordFate> ofKey = withKeyOf(record);
-        StageOptions options = content.options();
+        StageOptions options = scene.options();
         if (ofKey.stream().anyMatch(each -> each.partition() != record.partition())
                 || options.references().stream()
                         .anyMatch(

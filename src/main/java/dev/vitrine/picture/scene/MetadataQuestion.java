@@ -19,17 +19,17 @@ import java.util.Optional;
 final class MetadataQuestion {
     private MetadataQuestion() {}
 
-    static Optional<Exchange> of(StageContent content, ClientView producer) {
-        ClientMetadata metadata = content.snapshot().metadataOf(producer.name());
+    static Optional<Exchange> of(StageScene scene, ClientView producer) {
+        ClientMetadata metadata = scene.snapshot().metadataOf(producer.name());
         if (metadata == null
                 || metadata.leaders().size() != 1
                 || metadata.leaders().getFirst().node() < 0
-                || !content.options()
+                || !scene.options()
                         .refersTo(Sign.METADATA, new Subject.OfClient(producer.name()))) {
             return Optional.empty();
         }
         ClientMetadata.Leader leader = metadata.leaders().getFirst();
-        for (Message each : content.snapshot().messages().reversed()) {
+        for (Message each : scene.snapshot().messages().reversed()) {
             if (each.from().equals(producer.name()) && each.outcome() == Outcome.ANSWERED) {
                 if (each.isError()) {
                     // A refusal can name the leader, too.

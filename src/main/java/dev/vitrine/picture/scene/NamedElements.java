@@ -156,10 +156,6 @@ public record NamedElements(Reference reference, List<DrawnElement> elements) {
         if (isDropped(Dropped.Cause.NO_ROOM, all)) {
             return "It has no room. " + fewer;
         }
-        if (isDropped(Dropped.Cause.NOT_IN_GRID, all)) {
-            return "This cluster needs the grid, which lacks this sign. Use one broker or"
-                    + " one partition, or refer to another sign.";
-        }
         boolean areThere =
                 reference.subjects().stream()
                         .allMatch(thing ->
@@ -174,17 +170,12 @@ public record NamedElements(Reference reference, List<DrawnElement> elements) {
             return "What it names does not exist at this moment, or has no room. Refer to it after"
                     + " the step that makes it, or use fewer topics and clients.";
         }
-        if (all.stream().anyMatch(each -> each.role() == DrawnElement.Role.REPLICA)
-                && all.stream().noneMatch(each -> each.role() == DrawnElement.Role.RECORD)) {
-            return "The stage shows no records: there are none yet, or the rows are too low for"
-                    + " them. Six rows fit, and about three beside the output of a command.";
-        }
-        if (!lacksBrokers
-                && all.stream()
-                        .filter(each -> each.role() == DrawnElement.Role.REPLICA)
-                        .allMatch(each -> each.bounds().height() < LOW_ROW)
-                && sign != Sign.RECORDS) {
-            return "The sign is %s. The rows are too low for words at records: six rows have them, and about three beside the output of a command. Use fewer rows, or a chapter without commands."
+        if (all.stream()
+                        .anyMatch(each ->
+                                each.role() == DrawnElement.Role.REPLICA
+                                        && each.bounds().height() < LOW_ROW)
+                && reference.subjects().stream().noneMatch(Subject.OfPartition.class::isInstance)) {
+            return "The sign is %s. A thin row has no signs at records. Name the partition, so that its row is large."
                     .formatted(sign.meaning());
         }
         if (sign == Sign.RECORDS) {

@@ -32,6 +32,8 @@ import java.util.stream.Stream;
 /// @param needsBrokers whether it matters which broker has a log
 /// @param movesReplicas whether a broker may get a replica that it has not had
 /// @param hasRights whether the lesson has users or ACLs
+/// @param isAboutAcks whether the lesson introduces `acks` or lets the student change it, or the
+///   chapter refers to it, to a loss, or to an answer and the ISR
 public record Outlook(
         Lesson.Picture picture,
         List<Reference> references,
@@ -44,7 +46,7 @@ public record Outlook(
         boolean needsBrokers,
         boolean movesReplicas,
         boolean hasRights,
-        boolean speaksOfAcks,
+        boolean isAboutAcks,
         long stepsWithControllers) {
     /// Only the present state counts.
     public static final Outlook NONE = of(Lesson.Picture.AUTO);
@@ -110,6 +112,8 @@ public record Outlook(
         List<Spot> offsets =
                 chapter.steps().stream().flatMap(StepNeeds::spots).filter(Spot::isOffset).toList();
         offsets.forEach(expected::add);
+        List<Sign> signs =
+                references.stream().flatMap(each -> Stream.ofNullable(each.sign())).toList();
         return new Outlook(
                 chapter.picture(),
                 references,
@@ -126,8 +130,13 @@ public record Outlook(
                 actions.stream()
                         .anyMatch(each ->
                                 each instanceof Action.SetAcl || each instanceof Action.SetUser),
-                chapter.steps().stream()
-                        .anyMatch(step -> (step.narration() + step.explanation()).contains("acks")),
+                soFar.introduces().contains(Term.ACKS)
+                        || signs.contains(Sign.ACKS)
+                        || signs.containsAll(List.of(Sign.ANSWER, Sign.ISR))
+                        || signs.contains(Sign.LOST)
+                        || Stream.ofNullable(lesson.challenge())
+                                .flatMap(it -> it.mayChange().stream())
+                                .anyMatch(it -> it.setting().equals("acks")),
                 chapter.steps().stream()
                         .filter(step ->
                                 step.guidance().references().stream()

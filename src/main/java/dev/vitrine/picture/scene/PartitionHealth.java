@@ -22,8 +22,8 @@ public enum PartitionHealth {
     NOT_PREFERRED,
     NONE;
 
-    public static PartitionHealth of(StageContent content, NodeView node, PartitionView partition) {
-        if (!content.isUp(partition.leader())) {
+    public static PartitionHealth of(StageScene scene, NodeView node, PartitionView partition) {
+        if (!scene.isUp(partition.leader())) {
             return NO_LEADER;
         }
         if (!partition.isr().contains(node.id())) {
@@ -36,9 +36,9 @@ public enum PartitionHealth {
     }
 
     /// The partitions on a node, unhealthy ones first, otherwise in their usual order.
-    public static List<PartitionView> first(StageContent content, NodeView node) {
-        return content.rowsOn(node.id()).stream()
-                .sorted(Comparator.comparing(partition -> of(content, node, partition)))
+    public static List<PartitionView> first(StageScene scene, NodeView node) {
+        return scene.rowsOn(node.id()).stream()
+                .sorted(Comparator.comparing(partition -> of(scene, node, partition)))
                 .toList();
     }
 

@@ -21,57 +21,54 @@ import java.util.TreeSet;
 ///
 /// @param node -1 for none
 public record PartitionUse(String client, boolean writes, TopicPartition id, int node) {
-    public static List<PartitionUse> of(StageContent content) {
+    public static List<PartitionUse> of(StageScene scene) {
         List<PartitionUse> uses = new ArrayList<>();
-        for (ClientView client : content.snapshot().clients()) {
+        for (ClientView client : scene.snapshot().clients()) {
             if (!client.isHere()) {
                 continue;
             }
             if (client.produces()) {
-                uses.addAll(ofProducer(content, client));
+                uses.addAll(ofProducer(scene, client));
             }
             if (client.consumes()) {
-                for (TopicPartition id : read(content, client)) {
-                    uses.add(
-                            new PartitionUse(
-                                    client.name(), false, id, source(content, client, id)));
+                for (TopicPartition id : read(scene, client)) {
+                    uses.add(new PartitionUse(client.name(), false, id, source(scene, client, id)));
                 }
             }
         }
         return uses;
     }
 
-    public static List<PartitionUse> ofProducer(StageContent content, ClientView producer) {
-        return written(content, producer).stream()
-                .map(id ->
-                        new PartitionUse(producer.name(), true, id, target(content, producer, id)))
+    public static List<PartitionUse> ofProducer(StageScene scene, ClientView producer) {
+        return written(scene, producer).stream()
+                .map(id -> new PartitionUse(producer.name(), true, id, target(scene, producer, id)))
                 .toList();
     }
 
     /// The leader in the producer's metadata. Until a lesson explains metadata, the true leader.
-    private static int target(StageContent content, ClientView producer, TopicPartition id) {
-        ClientMetadata metadata = content.snapshot().metadataOf(producer.name());
-        if (metadata != null && content.options().explains(Term.METADATA)) {
+    private static int target(StageScene scene, ClientView producer, TopicPartition id) {
+        ClientMetadata metadata = scene.snapshot().metadataOf(producer.name());
+        if (metadata != null && scene.options().explains(Term.METADATA)) {
             for (ClientMetadata.Leader believed : metadata.leaders()) {
                 if (believed.id().equals(id)) {
                     return believed.node();
                 }
             }
         }
-        return leader(content, id);
+        return leader(scene, id);
     }
 
     /// The partitions that the producer has written to: for a topic's only producer all that have
     /// records. Where there is only one partition, the producer can only write to that one.
-    private static Set<TopicPartition> written(StageContent content, ClientView producer) {
+    private static Set<TopicPartition> written(StageScene scene, ClientView producer) {
         Set<TopicPartition> written = new TreeSet<>();
         producer.links().forEach(link -> written.addAll(link.produced()));
         producer.delivery().attempts().forEach(each -> written.addAll(each.partitions()));
-        TopicView topic = content.snapshot().topic(producer.topic());
+        TopicView topic = scene.snapshot().topic(producer.topic());
         if (topic != null) {
             Produced results = producer.produced();
             boolean isAlone =
-                    content.snapshot().clients().stream()
+                    scene.snapshot().clients().stream()
                                     .filter(each ->
                                             each.produces() && each.topics().contains(topic.name()))
                                     .count()
@@ -88,10 +85,10 @@ public record PartitionUse(String client, boolean writes, TopicPartition id, int
     }
 
     /// What it owns in its groups, or what it fetched lately without one.
-    private static Set<TopicPartition> read(StageContent content, ClientView consumer) {
+    private static Set<TopicPartition> read(StageScene scene, ClientView consumer) {
         Set<TopicPartition> read = new TreeSet<>();
         boolean isMember = false;
-        for (GroupView group : content.groups()) {
+        for (GroupView group : scene.groups()) {
             for (MemberView member : group.members()) {
                 if (Membership.clientOf(group, member).equals(consumer.name())) {
                     isMember = true;
@@ -105,15 +102,15 @@ public record PartitionUse(String client, boolean writes, TopicPartition id, int
         return read;
     }
 
-    private static int leader(StageContent content, TopicPartition id) {
-        PartitionView partition = content.snapshot().partition(id.topic(), id.partition());
+    private static int leader(StageScene scene, TopicPartition id) {
+        PartitionView partition = scene.snapshot().partition(id.topic(), id.partition());
         return partition == null ? -1 : partition.leader();
     }
 
     /// The broker from which a consumer reads a partition: the leader, unless it recently fetched
     /// only from a follower (KIP-392).
-    public static int source(StageContent content, ClientView client, TopicPartition id) {
-        int leader = leader(content, id);
+    public static int source(StageScene scene, ClientView client, TopicPartition id) {
+        int leader = leader(scene, id);
         List<Integer> asked =
                 client.links().stream()
                         .filter(link -> link.fetched().contains(id))

@@ -29,15 +29,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// What the signs of replication need to know about a partition.
-public record Replication(StageContent content, PartitionView partition) {
+public record Replication(StageScene scene, PartitionView partition) {
     private static final int FETCH = Fault.apiNames().indexOf(RequestApi.FETCH.name());
 
     /// The only partition of the stage, if it has several replicas. Then a broker's card stands for
     /// its replica.
-    public static Optional<Replication> ofOnly(StageContent content) {
-        List<PartitionView> all = content.partitions();
+    public static Optional<Replication> ofOnly(StageScene scene) {
+        List<PartitionView> all = scene.partitions();
         return all.size() == 1 && all.getFirst().replicas().size() > 1
-                ? Optional.of(new Replication(content, all.getFirst()))
+                ? Optional.of(new Replication(scene, all.getFirst()))
                 : Optional.empty();
     }
 
@@ -53,7 +53,7 @@ public record Replication(StageContent content, PartitionView partition) {
     public List<Integer> followers() {
         return partition.replicas().stream()
                 .filter(node -> node != partition.leader())
-                .filter(node -> content.isUp(node) && content.isUp(partition.leader()))
+                .filter(node -> scene.isUp(node) && scene.isUp(partition.leader()))
                 .toList();
     }
 
@@ -66,7 +66,7 @@ public record Replication(StageContent content, PartitionView partition) {
     /// paused.
     public boolean copies(int follower) {
         return !isStopped(follower)
-                && content.snapshot().nodes().stream()
+                && scene.snapshot().nodes().stream()
                         .noneMatch(node ->
                                 node.state() == Snapshot.NodeState.PAUSED
                                         && (node.id() == follower
@@ -79,7 +79,7 @@ public record Replication(StageContent content, PartitionView partition) {
         }
         LinkEnd from = LinkEnd.of(follower);
         LinkEnd to = LinkEnd.of(partition.leader());
-        return content.snapshot().diagnostics().obstacles().linkFaults().stream()
+        return scene.snapshot().diagnostics().obstacles().linkFaults().stream()
                 .filter(each -> stops(Links.CLEAR.with(each.fault()), from, to))
                 .mapToLong(LinkFault::sinceMs)
                 .min();
@@ -106,11 +106,11 @@ public record Replication(StageContent content, PartitionView partition) {
     }
 
     public boolean explainsMinimum() {
-        return content.options().explains(Term.MIN_INSYNC_REPLICAS);
+        return scene.options().explains(Term.MIN_INSYNC_REPLICAS);
     }
 
     public int minimum() {
-        return SettingsFold.minInSyncOf(content.snapshot(), partition);
+        return SettingsFold.minInSyncOf(scene.snapshot(), partition);
     }
 
     /// `in sync: brokers 1, 2`, or `2 in sync, needs 2` once the minimum is explained; or that
@@ -147,13 +147,13 @@ public record Replication(StageContent content, PartitionView partition) {
                 partition.isOffline()
                         && partition.replicas().stream()
                                 .anyMatch(node ->
-                                        content.isUp(node) && !partition.elr().contains(node));
+                                        scene.isUp(node) && !partition.elr().contains(node));
         return waits ? partition.elr() : List.of();
     }
 
     /// Whether a text refers to a sign of a broker's replica.
     public boolean isNamed(Sign sign, int node) {
-        return content.options().refersTo(sign, new Subject.OfNode(node));
+        return scene.options().refersTo(sign, new Subject.OfNode(node));
     }
 
     /// The colour of the in-sync frame.
@@ -174,15 +174,15 @@ public record Replication(StageContent content, PartitionView partition) {
     public Range missing(ReplicaView log) {
         boolean isNews = !partition.isr().contains(log.node()) || isStopped(log.node());
         boolean isShown =
-                (content.options()
+                (scene.options()
                                         .refersTo(
                                                 SignMeaning.of(
                                                         Sign.BEHIND, Ink.TEXT, replica(log.node())))
                                 && partition.replicas().contains(log.node()))
                         || (followers().contains(log.node())
                                 && isNews
-                                && (content.options().explains(Term.FOLLOWER)
-                                        || content.options().explains(Term.ISR)));
+                                && (scene.options().explains(Term.FOLLOWER)
+                                        || scene.options().explains(Term.ISR)));
         return new Range(
                 log.logEndOffset(), Math.max(log.logEndOffset(), isShown ? partition.logEnd() : 0));
     }
@@ -201,8 +201,8 @@ public record Replication(StageContent content, PartitionView partition) {
 
     /// The rack of a broker; empty while racks are not explained.
     public String rack(int node) {
-        NodeView broker = content.snapshot().node(node);
-        return broker != null && content.options().explains(Term.RACK) ? broker.rack() : "";
+        NodeView broker = scene.snapshot().node(node);
+        return broker != null && scene.options().explains(Term.RACK) ? broker.rack() : "";
     }
 
     public boolean hasRacks() {

@@ -14,31 +14,30 @@ import java.util.List;
 final class ShownControllers {
     private ShownControllers() {}
 
-    static List<NodeView> of(StageContent content) {
+    static List<NodeView> of(StageScene scene) {
         List<NodeView> all =
-                content.snapshot().nodes().stream().filter(node -> !node.broker()).toList();
+                scene.snapshot().nodes().stream().filter(node -> !node.broker()).toList();
         // If only one step needs them, the cards have the room in the others. The grid can spare
         // it.
         boolean isKept =
-                content.needs() == null
-                        || content.outlook().stepsWithControllers() > 1
-                        || content.outlook().picture() == Lesson.Picture.GRID;
+                scene.needs() == null
+                        || scene.outlook().stepsWithControllers() > 1
+                        || scene.outlook().picture() == Lesson.Picture.GRID;
         boolean isNeeded =
                 (isKept
-                                ? content.chapterWants(Sign.MAJORITY, Sign.ACTIVE_CONTROLLER)
-                                : content.wants(Sign.MAJORITY, Sign.ACTIVE_CONTROLLER))
-                        || Majority.of(content.snapshot()).isLost()
-                        || all.stream().anyMatch(node -> isMeant(content, node.id()));
-        boolean isExplained =
-                content.willExplain(Term.CONTROLLER) || content.willExplain(Term.QUORUM);
+                                ? scene.chapterWants(Sign.MAJORITY, Sign.ACTIVE_CONTROLLER)
+                                : scene.wants(Sign.MAJORITY, Sign.ACTIVE_CONTROLLER))
+                        || Majority.of(scene.snapshot()).isLost()
+                        || all.stream().anyMatch(node -> isMeant(scene, node.id()));
+        boolean isExplained = scene.willExplain(Term.CONTROLLER) || scene.willExplain(Term.QUORUM);
         return isNeeded && isExplained ? all : List.of();
     }
 
     /// Whether the student is to act on it, or a text of the chapter refers to it.
-    private static boolean isMeant(StageContent content, int node) {
-        return content.options().turn().stream()
+    private static boolean isMeant(StageScene scene, int node) {
+        return scene.options().turn().stream()
                         .anyMatch(action -> TurnControl.verb(action, node) != null)
-                || content.references()
+                || scene.references()
                         .anyMatch(each -> each.subjects().contains(new Subject.OfNode(node)));
     }
 }

@@ -37,10 +37,10 @@ public record StageClient(
     }
 
     /// The clients at the left of the brokers.
-    public static List<StageClient> left(StageContent content) {
+    public static List<StageClient> left(StageScene scene) {
         List<StageClient> clients = new ArrayList<>();
-        for (ClientView view : content.left()) {
-            if (view.produces() || content.options().showsInternals()) {
+        for (ClientView view : scene.left()) {
+            if (view.produces() || scene.options().showsInternals()) {
                 Kind kind = view.produces() ? Kind.PRODUCER : Kind.OTHER;
                 clients.add(new StageClient(view.name(), kind, view, null, null));
             }
@@ -50,21 +50,21 @@ public record StageClient(
 
     /// The consumers. With the internals every member of a group is among them, also one that
     /// produces or shares its client id with another.
-    public static List<StageClient> right(StageContent content) {
+    public static List<StageClient> right(StageScene scene) {
         List<StageClient> clients = new ArrayList<>();
-        for (ClientView view : content.clients()) {
+        for (ClientView view : scene.clients()) {
             if (view.consumes() && !view.produces()) {
-                clients.add(consumer(view, content));
+                clients.add(consumer(view, scene));
             }
         }
-        if (content.options().showsInternals()) {
+        if (scene.options().showsInternals()) {
             Set<@Nullable MemberView> listed = new HashSet<>();
             clients.forEach(client -> listed.add(client.member()));
-            for (GroupView group : content.groups()) {
+            for (GroupView group : scene.groups()) {
                 for (MemberView member : group.members()) {
                     if (!listed.contains(member)) {
                         String name = member.clientId();
-                        ClientView view = content.snapshot().client(name);
+                        ClientView view = scene.snapshot().client(name);
                         clients.add(new StageClient(name, Kind.CONSUMER, view, group, member));
                     }
                 }
@@ -74,13 +74,13 @@ public record StageClient(
     }
 
     /// Its group is the one that it was started in, or for an external client the one it joined.
-    private static StageClient consumer(ClientView view, StageContent content) {
-        for (GroupView group : content.groups()) {
+    private static StageClient consumer(ClientView view, StageScene scene) {
+        for (GroupView group : scene.groups()) {
             if (view.group().isEmpty() || view.group().equals(group.name())) {
                 for (MemberView member : group.members()) {
                     // With the internals the stage says what the coordinator says.
                     String client =
-                            content.options().showsInternals()
+                            scene.options().showsInternals()
                                     ? member.clientId()
                                     : Membership.clientOf(group, member);
                     if (client.equals(view.name())) {
@@ -89,7 +89,7 @@ public record StageClient(
                 }
             }
         }
-        GroupView group = view.group().isEmpty() ? null : content.snapshot().group(view.group());
+        GroupView group = view.group().isEmpty() ? null : scene.snapshot().group(view.group());
         return new StageClient(view.name(), Kind.CONSUMER, view, group, null);
     }
 

@@ -4,8 +4,6 @@ import dev.vitrine.event.AclRule;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.fault.Route;
 import dev.vitrine.lesson.Action;
-import dev.vitrine.lesson.ChangeableSetting;
-import dev.vitrine.lesson.Control;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Question;
@@ -33,14 +31,12 @@ import java.util.stream.Stream;
 /// @param showsClosed whether it refers to a sign that any closed client may have
 /// @param hasLanes whether its chapter shows answers or stopped requests between the producers and
 ///   the brokers
-/// @param texts all that the student reads in the step
 public record StepNeeds(
         List<Set<Subject>> earlier,
         Set<Subject> now,
         Set<Subject> later,
         boolean showsClosed,
         boolean hasLanes,
-        String texts,
         Outlook outlook) {
     /// The signs that are on the card of a client, or on its line.
     private static final Set<Sign> OF_CLIENTS =
@@ -62,11 +58,6 @@ public record StepNeeds(
                 keepsAll
                         || step.guidance().references().stream().anyMatch(StepNeeds::isOfAnyClient),
                 steps.stream().anyMatch(StepNeeds::hasLanes),
-                String.join(
-                        " ",
-                        step.narration(),
-                        step.question() == null ? "" : step.question().text(),
-                        step.explanation()),
                 outlook);
     }
 
@@ -76,13 +67,7 @@ public record StepNeeds(
                 lesson.chapters().getFirst().steps().stream().anyMatch(StepNeeds::hasLanes)
                         || lesson.referencesOfResults().stream()
                                 .anyMatch(each -> each.sign() == Sign.ANSWER);
-        String settings =
-                Stream.ofNullable(lesson.challenge())
-                        .flatMap(it -> it.mayChange().stream())
-                        .map(ChangeableSetting::setting)
-                        .collect(Collectors.joining(" "));
-        return new StepNeeds(
-                List.of(), Set.of(), Set.of(), true, hasLanes, settings, Outlook.of(lesson, 0));
+        return new StepNeeds(List.of(), Set.of(), Set.of(), true, hasLanes, Outlook.of(lesson, 0));
     }
 
     /// The needs of the last step, with those of what the student tries after it.
@@ -99,24 +84,14 @@ public record StepNeeds(
                 .flatMap(control -> control.actions().stream())
                 .forEach(action -> more.addAll(things(action)));
         return new StepNeeds(
-                last.earlier,
-                more,
-                last.later,
-                last.showsClosed,
-                last.hasLanes,
-                last.texts
-                        + " "
-                        + trial.controls().stream()
-                                .map(Control::button)
-                                .collect(Collectors.joining(" ")),
-                last.outlook);
+                last.earlier, more, last.later, last.showsClosed, last.hasLanes, last.outlook);
     }
 
     /// These needs, with what some more references name.
     public StepNeeds with(List<Reference> references) {
         Set<Subject> more = new HashSet<>(now);
         references.forEach(each -> more.addAll(each.subjects()));
-        return new StepNeeds(earlier, more, later, showsClosed, hasLanes, texts, outlook);
+        return new StepNeeds(earlier, more, later, showsClosed, hasLanes, outlook);
     }
 
     /// The things of all steps of its chapter.

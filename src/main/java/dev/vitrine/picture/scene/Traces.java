@@ -65,14 +65,14 @@ public final class Traces {
 
     /// Free play marks the partitions that have just moved. A lesson marks them in the step that
     /// starts or ends a member.
-    public static Map<TopicPartition, String> formerOwners(StageContent content, GroupView group) {
-        if (!content.options().isLesson()) {
-            return content.traces().formerOwners(group);
+    public static Map<TopicPartition, String> formerOwners(StageScene scene, GroupView group) {
+        if (!scene.options().isLesson()) {
+            return scene.traces().formerOwners(group);
         }
         Map<TopicPartition, String> moved = lastFormerOwners(group);
         boolean isOfStep =
-                content.options().actions().stream().anyMatch(each -> causes(each, moved, group));
-        return isOfStep && !content.names(Sign.CONTINUED) ? moved : Map.of();
+                scene.options().actions().stream().anyMatch(each -> causes(each, moved, group));
+        return isOfStep && !scene.names(Sign.CONTINUED) ? moved : Map.of();
     }
 
     /// @param moved the former owners

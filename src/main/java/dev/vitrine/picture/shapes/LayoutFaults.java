@@ -134,7 +134,8 @@ public final class LayoutFaults {
         for (DrawnElement card : elements) {
             if (CARDS.contains(card.role())
                     && overlap(box, card.bounds())
-                    && !card.bounds().inset(-ROUNDING).contains(box)) {
+                    && !card.bounds().inset(-ROUNDING).contains(box)
+                    && !liesOnWideLog(box, card)) {
                 add(Kind.TEXT_CROSSES_A_CARD_EDGE, name(label) + " and " + name(card));
             }
         }
@@ -189,5 +190,14 @@ public final class LayoutFaults {
 
     private static String at(Box box) {
         return " (%.0f, %.0f, %.0f×%.0f)".formatted(box.x(), box.y(), box.width(), box.height());
+    }
+
+    /// A log that lies across several brokers covers their edges.
+    private boolean liesOnWideLog(Box text, DrawnElement card) {
+        return elements.stream()
+                .anyMatch(each ->
+                        each.role() == Role.PARTITION
+                                && each.bounds().contains(text)
+                                && each.bounds().width() > card.bounds().width());
     }
 }

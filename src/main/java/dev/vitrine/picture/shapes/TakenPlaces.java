@@ -73,7 +73,14 @@ public final class TakenPlaces {
 
     /// Whether a line can pass without crossing a text.
     public boolean hasNoText(Box box) {
-        return at(box, box, false).stream().noneMatch(each -> each.shape instanceof Shape.Label);
+        return textsIn(box).isEmpty();
+    }
+
+    public List<Box> textsIn(Box box) {
+        return at(box, box, false).stream()
+                .filter(each -> each.shape instanceof Shape.Label)
+                .map(Taken::box)
+                .toList();
     }
 
     /// Whether some words are written there already.

@@ -16,7 +16,7 @@ import java.util.List;
 /// @param words the place of its words, which is taken
 record Bracket(DrawingBuilder drawing, TakenPlaces taken, Note note, Box words, Box cells) {
     private static final double HOOK = 5;
-    private static final double HEAD = 4;
+
     private static final double PEN = 1.5;
     private static final double INSET = 2;
 
@@ -26,8 +26,8 @@ record Bracket(DrawingBuilder drawing, TakenPlaces taken, Note note, Box words, 
         double right = cells.right() - INSET;
         boolean isBelow = words.y() > cells.y();
         Box line = new Box(left, words.y(), right - left, words.height());
-        if (isBelow && cells.width() - words.width() < 6 * HOOK) {
-            // Without room beside the words, the bracket lies above them.
+        if (isBelow) {
+            // Below the cells, the bracket lies above its words.
             double top = words.y() + 1;
             List<Double> xs = List.of(left, left, right, right);
             List<Double> ys = List.of(top - HOOK, top, top, top - HOOK);
@@ -40,36 +40,30 @@ record Bracket(DrawingBuilder drawing, TakenPlaces taken, Note note, Box words, 
         gaps.sort(Comparator.comparingDouble(Box::x));
         double from = left;
         for (Box gap : gaps) {
-            part(line, from, Math.min(right, gap.x() - HOOK), isBelow);
+            part(line, from, Math.min(right, gap.x() - HOOK));
             from = Math.max(from, gap.right() + HOOK);
         }
-        part(line, from, right, isBelow);
+        part(line, from, right);
         return line.union(words);
     }
 
-    private void part(Box line, double from, double to, boolean isBelow) {
-        if (to - from < (note.look() == Note.Look.BRACKET ? INSET : HOOK + 1)) {
+    private void part(Box line, double from, double to) {
+        if (to - from < INSET) {
             return;
         }
         double y = Math.rint(line.centreY());
         path(List.of(from, to), List.of(y, y));
-        double tip = y + (isBelow ? -HOOK : HOOK);
-        if (from == line.x()) {
-            end(from, y, tip, note.look() == Note.Look.ARROW_BACK ? HOOK : 0, hasOlder());
+        if (from == line.x() && !hasOlder()) {
+            hook(from, y);
         }
-        if (to == line.right()) {
-            end(to, y, tip, note.look() == Note.Look.ARROW ? -HOOK : 0, hasNewer());
+        if (to == line.right() && !hasNewer()) {
+            hook(to, y);
         }
         taken.reserve(new Box(from, line.y(), to - from, line.height()));
     }
 
-    /// @param back from the point of an arrowhead to its back; 0 for a hook
-    private void end(double x, double y, double tip, double back, boolean isOpen) {
-        if (back != 0) {
-            path(List.of(x + back, x, x + back), List.of(y - HEAD, y, y + HEAD));
-        } else if (!isOpen) {
-            path(List.of(x, x), List.of(y, tip));
-        }
+    private void hook(double x, double y) {
+        path(List.of(x, x), List.of(y, y + HOOK));
     }
 
     private boolean hasOlder() {

@@ -112,10 +112,10 @@ public record Callout(DrawingBuilder drawing, TakenPlaces taken, Box area) {
                 for (double dx : new double[] {0, -shift, shift}) {
                     double x =
                             Math.max(
-                                    0,
+                                    EDGE,
                                     Math.min(
                                             thing.centreX() + dx - width / 2,
-                                            area.right() - width));
+                                            area.right() - EDGE - width));
                     Box place = new Box(x, y, width, HEIGHT);
                     double cost =
                             taken.coveredBy(place.inset(-1))

@@ -10,9 +10,7 @@ public record Dropped(SignMeaning meaning, Cause cause) implements DrawnElement.
     public enum Cause {
         NO_ROOM,
         /// A pin has only its word, because its arrow has no room.
-        NO_ARROW,
-        /// Only the brokers' cards have this sign, and they have no room.
-        NOT_IN_GRID
+        NO_ARROW
     }
 
     public DrawnElement element(String id) {

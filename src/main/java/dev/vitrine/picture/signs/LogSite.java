@@ -8,7 +8,6 @@ import dev.vitrine.picture.logs.OffsetWindow;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.Shape;
-import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.shapes.Tint;
 import dev.vitrine.projection.snapshot.Snapshot.Range;
 
@@ -159,19 +158,6 @@ public record LogSite(LogDrawing log, List<Box> names, List<Box> lines, Map<Stri
             places.addAll(after());
         }
         placer.add(note, places, cells);
-        String longest = note.forms().getFirst();
-        if (note.meaning().sign() == Sign.LAG
-                && note.look() == Note.Look.BRACKET
-                && !longest.equals(note.forms().getLast())
-                && !Placer.fits(
-                        note.look(), track.drawing().width(longest, note.look().style()), cells)) {
-            // The bracket has only the lag, so its computation stands after it.
-            SignMeaning words =
-                    new SignMeaning(Sign.NOTE, note.meaning().about(), null, note.meaning().ink());
-            add(
-                    placer,
-                    Note.of("sum-" + note.id(), Note.Look.STRONG, words, longest).after(offsets));
-        }
     }
 
     private void truncated(Placer placer, Note note, Range offsets) {

@@ -39,14 +39,10 @@ public record Note(
         /// A filled pill, and a frame around its records.
         FRAME,
         /// Words in a bracket along its records.
-        BRACKET,
-        /// A bracket that points to the newer records.
-        ARROW,
-        /// A bracket that points to the older records.
-        ARROW_BACK;
+        BRACKET;
 
         boolean isBracket() {
-            return this == BRACKET || this == ARROW || this == ARROW_BACK;
+            return this == BRACKET;
         }
 
         boolean isPill() {
@@ -74,11 +70,16 @@ public record Note(
     ///
     /// @param to exclusive
     public Note over(long from, long to) {
+        return new Note(id + "-" + from, forms, look, meaning, at, isNamed, tip).along(from, to);
+    }
+
+    /// Like [#over], for a note that a log has only once.
+    public Note along(long from, long to) {
         String group =
                 meaning.about().getFirst() instanceof Subject.OfGroup(String name) ? name : "";
         Range offsets = new Range(from, to);
         Anchor cells = new Anchor.Cells(offsets, group, offsets);
-        return new Note(id + "-" + from, forms, look, meaning.at(from, to), cells, isNamed, tip);
+        return new Note(id, forms, look, meaning.at(from, to), cells, isNamed, tip);
     }
 
     /// The same where only some of its records have a cell.
@@ -114,14 +115,10 @@ public record Note(
                 id, forms, look, meaning.at(offsets.from(), offsets.to()), anchor, isNamed, tip);
     }
 
-    /// Only with its shortest form, so that the notes of a column look alike.
-    public Note shortest() {
-        return new Note(id, List.of(forms.getLast()), look, meaning, at, isNamed, tip);
-    }
-
-    /// Only with its longest form.
-    public Note longest() {
-        return new Note(id, List.of(forms.getFirst()), look, meaning, at, isNamed, tip);
+    /// Only the words, without a pill or a bracket.
+    public Note plain() {
+        return new Note(
+                id, forms, look == Look.QUIET ? look : Look.STRONG, meaning, at, isNamed, tip);
     }
 
     /// @param text the form that is shown

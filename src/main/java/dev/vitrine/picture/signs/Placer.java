@@ -20,7 +20,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
 /// Gives each sign of the stage a free place. It serves first those that a text refers to, and then
@@ -45,6 +44,7 @@ public final class Placer {
     private final DrawingBuilder drawing;
     private final TakenPlaces taken;
     private final List<Request> requests = new ArrayList<>();
+    private final List<Runnable> last = new ArrayList<>();
     private final List<Left> left = new ArrayList<>();
 
     /// The forms of the notes that have a place.
@@ -64,9 +64,18 @@ public final class Placer {
     }
 
     /// For a sign with shapes of its own, such as a flag. When it is served, it asks [#find] or
-    /// [#taken] for its place.
+    /// [#taken] for its place. What it adds then is served at once.
     public void add(boolean isNamed, Runnable draw) {
-        requests.add(new Request(isNamed, draw));
+        if (stage == null) {
+            requests.add(new Request(isNamed, draw));
+        } else {
+            draw.run();
+        }
+    }
+
+    /// For lines that give way to all words.
+    public void addLast(Runnable draw) {
+        last.add(draw);
     }
 
     /// @param places the best first
@@ -98,6 +107,7 @@ public final class Placer {
             }
         }
         left.clear();
+        last.forEach(Runnable::run);
     }
 
     /// Above or below its line, a note would seem to belong to another row.
@@ -189,7 +199,7 @@ public final class Placer {
             if (write(note, text, full, places, cells)
                     || (cells != null
                             && look.isBracket()
-                            && write(note, text, width, along(cells, places, look), cells))) {
+                            && write(note, text, width, along(cells, places), cells))) {
                 return;
             }
         }
@@ -203,24 +213,23 @@ public final class Placer {
 
     /// Whether words suit a bar or a bracket along some cells.
     static boolean fits(Look look, double width, Box cells) {
-        return Math.ceil(width)
-                <= cells.width() + (look == Look.BAR ? 3 : look == Look.BRACKET ? -2 : -6) * GAP;
+        return Math.ceil(width) <= cells.width() + (look == Look.BAR ? 3 : -2) * GAP;
     }
 
-    /// An arrow without one of its ends would seem to mean fewer records.
-    private List<Place> along(Box cells, List<Place> places, Look look) {
-        List<Place> parts = new ArrayList<>();
-        for (Place place : places) {
-            Box part = new Box(cells.x(), place.line().y(), cells.width(), place.line().height());
-            boolean hasEnds =
-                    DoubleStream.of(part.x() + 2 * GAP, part.right() - 3 * GAP)
-                            .allMatch(x ->
-                                    taken.in(new Box(x, part.centreY() - 1, GAP, 2)).isEmpty());
-            if (look == Look.BRACKET || (hasEnds && part.width() > BEYOND_WIDTH_MAX)) {
-                parts.add(new Place(part, cells.centreX(), 0.5, false, place.on()));
-            }
-        }
-        return parts;
+    private static List<Place> along(Box cells, List<Place> places) {
+        return places.stream()
+                .map(place ->
+                        new Place(
+                                new Box(
+                                        cells.x(),
+                                        place.line().y(),
+                                        cells.width(),
+                                        place.line().height()),
+                                cells.centreX(),
+                                0.5,
+                                false,
+                                place.on()))
+                .toList();
     }
 
     /// @return whether one of the places had room
@@ -261,7 +270,10 @@ public final class Placer {
                         line.x(),
                         line.right() - width);
         // Bars over neighbouring records are as close as their cells.
-        double air = place.staysAtPoint() ? TakenPlaces.APART : GAP;
+        double air =
+                place.staysAtPoint()
+                        ? TakenPlaces.APART + (height < DrawingBuilder.PILL_HEIGHT ? 1 : 0)
+                        : GAP;
         return Stream.concat(
                         Stream.of(wanted),
                         near.stream()

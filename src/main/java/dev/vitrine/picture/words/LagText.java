@@ -49,4 +49,16 @@ public final class LagText {
                 .filter(lag -> lag.lag() == Lag.UNKNOWN && lag.highWatermark() > 0)
                 .count();
     }
+
+    public static String tip(Lag lag) {
+        boolean isKnown = lag.lag() != Lag.UNKNOWN;
+        return lag.id()
+                + ": "
+                + (isKnown
+                        ? say("committed %s", NumberFormats.grouped(lag.committed()))
+                        : say("no offset committed yet"))
+                + ", "
+                + say("high watermark %s", NumberFormats.grouped(lag.highWatermark()))
+                + (isKnown ? ", " + say("lag %s", NumberFormats.grouped(lag.lag())) : "");
+    }
 }

@@ -48,4 +48,10 @@ public final class OffscreenRenderer {
         view.show(snapshot, nowMs);
         return root.snapshot(parameters, null);
     }
+
+    /// The next frame of a film, in which records travel.
+    public WritableImage frame(Snapshot snapshot, long nowMs) {
+        view.frame(nowMs);
+        return picture(snapshot, nowMs);
+    }
 }

@@ -75,7 +75,7 @@ public final class Filming implements AutoCloseable {
                 CompletableFuture.supplyAsync(
                         () -> {
                             progress.accept(number);
-                            return Picture.pixels(renderer.picture(then, ms));
+                            return Picture.pixels(renderer.frame(then, ms));
                         },
                         window);
         next = drawn;

@@ -46,6 +46,10 @@ final class LessonStrip extends Strip {
     /// The gap above the bottom line.
     private static final double BOTTOM_GAP = 8;
 
+    /// With the output of a command, the strip grows to this share of the window before its letters
+    /// get smaller.
+    private static final double OUTPUT_SHARE = 0.42;
+
     /// A valid number, and its beginnings.
     private static final String DIGITS = "-?\\d{0,9}";
 
@@ -233,7 +237,14 @@ final class LessonStrip extends Strip {
         getStyleClass().removeAll(LessonStyles.TIGHTER);
         for (String style : LessonStyles.TIGHTER) {
             applyCss();
-            if (computePrefHeight(getWidth()) <= getMinHeight()) {
+            if (computePrefHeight(getWidth())
+                    <= Math.max(
+                            getMinHeight(),
+                            hasOutput()
+                                    ? OUTPUT_SHARE
+                                            * getScene().getHeight()
+                                            / getLocalToSceneTransform().getMyy()
+                                    : 0)) {
                 return;
             }
             getStyleClass().add(style);

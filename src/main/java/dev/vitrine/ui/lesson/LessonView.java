@@ -1,6 +1,5 @@
 package dev.vitrine.ui.lesson;
 
-import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.ChangeableSetting;
 import dev.vitrine.lesson.CodeExample;
 import dev.vitrine.lesson.Control;
@@ -65,12 +64,8 @@ public final class LessonView extends BorderPane {
 
     private static final double STRIP_SHARE = 0.26;
 
-    private static final int STEPS_FOR_A_COMMAND_MAX = 4;
-
-    /// In a narrow window, and in a chapter with many commands.
+    /// In a narrow window.
     private static final double NARROW_SHARE = 0.31;
-
-    private static final double OUTPUT_SHARE = 0.48;
 
     private static final double ENDING_SHARE = 0.5;
     private static final double CODE_SHARE = 0.62;
@@ -291,24 +286,7 @@ public final class LessonView extends BorderPane {
         if (lesson != null && lesson.diagnosis() != null) {
             return DIAGNOSIS_SHARE;
         }
-        int chapter = model.chapterProperty().get();
-        boolean hasOutput =
-                lesson != null
-                        && chapter >= 1
-                        && chapter <= lesson.chapters().size()
-                        && hasManyCommands(lesson.chapters().get(chapter - 1));
-        return hasOutput ? OUTPUT_SHARE : narrow.get() ? NARROW_SHARE : STRIP_SHARE;
-    }
-
-    /// For a rare command the stage shrinks only while its output is there. Otherwise all steps of
-    /// the chapter would have low rows.
-    private static boolean hasManyCommands(Lesson.Chapter chapter) {
-        long commands =
-                chapter.steps().stream()
-                        .filter(step ->
-                                step.actions().stream().anyMatch(Action.Command.class::isInstance))
-                        .count();
-        return commands * STEPS_FOR_A_COMMAND_MAX >= chapter.steps().size();
+        return narrow.get() ? NARROW_SHARE : STRIP_SHARE;
     }
 
     /// Whether the window is so narrow that things stand one below the other.

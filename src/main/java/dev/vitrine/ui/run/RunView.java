@@ -99,6 +99,7 @@ public final class RunView implements AutoCloseable {
         this.commands = commands;
         records = new StageRecords(new ShownLogs(travel::data, commands::ask), System::nanoTime);
         layout.setContents(records);
+        layout.setReceived(travel::received);
         flow.setContents(records);
         stage.selectionProperty().bindBidirectional(model.selectionProperty());
         model.marksProperty().subscribe(stage::setMarks);

@@ -128,7 +128,7 @@ public final class ReferenceCheck extends StillLesson {
         now.faults().forEach(fault -> findings.crowded(moment + fault + "."));
         boolean hasOutput = !window.model().references().outputsProperty().get().isEmpty();
         Box area = new Box(0, 0, stage.width(), stage.height());
-        boolean makesRoom = hasOutput != hadOutput && !area.equals(areaBefore);
+        boolean makesRoom = (hasOutput || hadOutput) && !area.equals(areaBefore);
         hadOutput = hasOutput;
         areaBefore = area;
         // The controls can add any number of records.

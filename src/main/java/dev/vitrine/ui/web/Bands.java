@@ -23,7 +23,7 @@ final class Bands {
     /// A higher plate is a card or a frame, whose empty parts may get shorter.
     private static final double SOLID_MAX = 44;
 
-    /// Of a high thing, such as a log with its name or a frame, these first bands are enough.
+    /// A tall element, such as a log or a frame, keeps only this many bands at its top.
     private static final int BANDS_OF_THING = 2;
 
     private static final double ABOVE_NAME = 14;

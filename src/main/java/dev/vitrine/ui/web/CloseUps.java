@@ -29,6 +29,7 @@ final class CloseUps {
     private final Drawing wide;
     private final List<Part> parts = new ArrayList<>();
     private final List<DrawnElement> elements;
+    private final List<Reference> missing = new ArrayList<>();
 
     CloseUps(Drawing narrow, Drawing wide, List<Reference> references) {
         this.narrow = narrow;
@@ -36,6 +37,7 @@ final class CloseUps {
         this.elements = new ArrayList<>(narrow.elements());
         for (Reference each : references) {
             if (!shows(elements, each) && shows(wide.elements(), each)) {
+                missing.add(each);
                 add(NamedElements.of(each, wide.elements()).elements());
             }
         }
@@ -107,6 +109,21 @@ final class CloseUps {
                         shape instanceof Shape.Label label
                                 ? part.from.contains(label.box())
                                 : shape.bounds().overlaps(part.from))
+                .toList();
+    }
+
+    /// For the author of the lesson: what the narrow drawing lacks.
+    List<String> warnings(String step) {
+        return missing.stream()
+                .map(each ->
+                        "in step %s a phone has no room for \"%s\" (%s), and %s"
+                                .formatted(
+                                        step,
+                                        each.phrase(),
+                                        each.address(),
+                                        shows(elements, each)
+                                                ? "shows a part of the wide picture for it"
+                                                : "does not show it"))
                 .toList();
     }
 }

@@ -57,6 +57,7 @@ public final class LessonPage {
     private final Map<String, Asked> questions = new LinkedHashMap<>();
     private final Set<String> variations = new LinkedHashSet<>();
     private final Map<PageFormat, List<Shot>> shots = new EnumMap<>(PageFormat.class);
+    private final Set<String> warnings = new LinkedHashSet<>();
     private int equalFrames;
     private String desk = "";
     private String advice = "";
@@ -117,13 +118,13 @@ public final class LessonPage {
             for (long answer : answers(asked)) {
                 model.selectedProperty().set(asks ? answer : null);
                 model.questionProperty().set(asks ? asked : asked.answer(answer));
-                views.put(Long.toString(answer), view(stage));
+                views.put(Long.toString(answer), view(step, stage));
             }
             model.selectedProperty().set(null);
             model.questionProperty().set(asks ? asked : asked.answer(OTHER_ANSWER));
             keep(step, asked);
         }
-        views.put("", view(stage));
+        views.put("", view(step, stage));
         model.questionProperty().set(asked);
         int chapter = model.chapterProperty().get();
         List<Shot> wide = shots.getOrDefault(PageFormat.WIDE, List.of());
@@ -172,7 +173,7 @@ public final class LessonPage {
                         advice));
     }
 
-    private View view(Function<PageFormat, Drawing> stage) {
+    private View view(String step, Function<PageFormat, Drawing> stage) {
         if (model.diagnosis().isHidden()) {
             return new View(
                     null, null, "", desk + StepText.of(model, lesson, List.of()), List.of());
@@ -180,6 +181,7 @@ public final class LessonPage {
         Drawing narrow = withoutIdleButtons(stage.apply(PageFormat.NARROW));
         Drawing wide = stage.apply(PageFormat.WIDE);
         CloseUps closeUps = new CloseUps(narrow, wide, model.shownReferences());
+        warnings.addAll(closeUps.warnings(step));
         return new View(
                 picture(frames.add(wide), wide, List.of()),
                 picture(
@@ -317,6 +319,11 @@ public final class LessonPage {
         PageParts.footer(html, "");
         writeData(html);
         return WebPage.of(handout, lesson.title(), lesson.summary(), html, frames.colors());
+    }
+
+    /// Where a phone cannot show what a text names.
+    public List<String> warnings() {
+        return List.copyOf(warnings);
     }
 
     PageFrames frames() {

@@ -112,15 +112,4 @@ class HighlightTest {
                 .isNotEmpty()
                 .allMatch(id -> id.endsWith("member-audit-2-id"));
     }
-
-    @Test
-    void aDotOnItsWayIsTheRequest() {
-        Drawing drawing = draw(EVERYDAY, null, EVERYDAY.height());
-        List<DrawnElement> dots = Stages.elements(drawing, DrawnElement.Role.MESSAGE);
-        assertThat(dots).isNotEmpty();
-        for (DrawnElement dot : dots) {
-            long seq = Long.parseLong(dot.id().substring("message-".length()));
-            assertThat(dot.subject()).isEqualTo(new Subject.OfMessage(seq));
-        }
-    }
 }

@@ -8,7 +8,6 @@ import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawingAction;
 import dev.vitrine.picture.shapes.DrawingInput;
 import dev.vitrine.picture.shapes.DrawingSource;
-import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.TextMeasure;
 import dev.vitrine.projection.Projector;
 import dev.vitrine.projection.snapshot.Snapshot;
@@ -183,59 +182,5 @@ class DrawingViewTest {
                 .containsExactly(
                         "kill 1", "pause 1", "more 1", "kill 2", "pause 2", "more 2", "kill 3",
                         "pause 3", "more 3");
-    }
-
-    @Test
-    void moreRequestsThanSevenAreSampledAndTheStageSaysSo() {
-        threeNodes();
-        projector.apply(
-                new Event.ClientStarted(
-                        Event.OUTSIDE,
-                        now,
-                        "checkout",
-                        Event.ClientKind.PRODUCER,
-                        "orders",
-                        "",
-                        Map.of("acks", "all")));
-        projector.apply(
-                new Event.ClientConnected(1, now, 1, Event.OUTSIDE, "checkout", "java", "x"));
-        for (int i = 0; i < 7; i++) {
-            request(i);
-        }
-        Fx.on(() -> {
-            DrawingView view = view();
-            assertThat(messages(view)).isEqualTo(7);
-            assertThat(view.drawing().element("sampled")).isNull();
-            for (int i = 7; i < 40; i++) {
-                request(i);
-            }
-            view.show(projector.snapshot(), now);
-            assertThat(messages(view)).isBetween(1L, 7L);
-            assertThat(view.drawing().element("sampled")).isNotNull();
-            return null;
-        });
-    }
-
-    private void request(int correlationId) {
-        projector.apply(
-                new Event.RequestReceived(
-                        1,
-                        now,
-                        1,
-                        Event.OUTSIDE,
-                        "checkout",
-                        "Produce",
-                        12,
-                        correlationId,
-                        100,
-                        "orders-0 ×1",
-                        Map.of("orders", List.of(0))));
-        now += 10;
-    }
-
-    private static long messages(DrawingView view) {
-        return view.drawing().elements().stream()
-                .filter(element -> element.role() == DrawnElement.Role.MESSAGE)
-                .count();
     }
 }

@@ -20,10 +20,11 @@ import dev.vitrine.picture.frames.parts.ClientPlaces;
 import dev.vitrine.picture.frames.wires.LinkLines;
 import dev.vitrine.picture.frames.wires.Routes;
 import dev.vitrine.picture.scene.Highlight;
+import dev.vitrine.picture.scene.MarkRoom;
 import dev.vitrine.picture.scene.ReceivedRecords;
 import dev.vitrine.picture.scene.RecordContents;
-import dev.vitrine.picture.scene.StageContent;
 import dev.vitrine.picture.scene.StageOptions;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.scene.ZoomLevel;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawingBuilder;
@@ -325,11 +326,18 @@ class ConsumerSignsTest {
 
     private Routes routesOnCards() {
         StageOptions options = new StageOptions(true, EnumSet.allOf(Term.class), List.of());
-        StageContent content =
-                new StageContent(script.snapshot(), script.nowMs(), options, List.of());
+        StageScene content = new StageScene(script.snapshot(), script.nowMs(), options, List.of());
         StageGeometry.Load load =
                 new StageGeometry.Load(
-                        List.of(2), false, 60, 0, false, StageGeometry.Sides.BOTH, true, 0);
+                        List.of(2),
+                        false,
+                        60,
+                        0,
+                        false,
+                        StageGeometry.Sides.BOTH,
+                        true,
+                        0,
+                        MarkRoom.TIGHT);
         StageGeometry geometry = StageGeometry.of(ZoomLevel.RECORDS, 1_150, 440, load);
         DrawingBuilder drawing = new DrawingBuilder((text, _) -> 7.0 * text.length());
         Highlight none = Highlight.of(script.snapshot(), null);

@@ -52,13 +52,7 @@ public record Exhibit(
     /// The needs of a step in a chapter that asks for the brokers' cards.
     public static final StepNeeds NEEDS_CARDS =
             new StepNeeds(
-                    List.of(),
-                    Set.of(),
-                    Set.of(),
-                    true,
-                    false,
-                    "",
-                    Outlook.of(Lesson.Picture.CARDS));
+                    List.of(), Set.of(), Set.of(), true, false, Outlook.of(Lesson.Picture.CARDS));
 
     /// A stage on which the user has opened the row of `orders-0`.
     ///

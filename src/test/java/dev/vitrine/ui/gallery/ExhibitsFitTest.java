@@ -5,12 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.LayoutFaults;
 import dev.vitrine.picture.shapes.LayoutFaults.Fault;
-import dev.vitrine.picture.shapes.LayoutFaults.Kind;
 import dev.vitrine.ui.Enlarging;
 import dev.vitrine.ui.Fx;
 import dev.vitrine.ui.still.StageMeasure;
 
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -26,19 +24,6 @@ class ExhibitsFitTest {
     };
     private static final double[] SCALES = {1, 1.5, 2};
 
-    /// Faults that are accepted. An entry that matches no fault fails the test.
-    private static final List<Known> KNOWN =
-            List.of(
-                    // In the middle of a change of the zoom level, buttons pass each other.
-                    new Known("stage-underway", Kind.ELEMENTS_OVERLAP, "pause-"));
-
-    /// @param what how the fault's description starts
-    private record Known(String exhibit, Kind kind, String what) {
-        boolean matches(Fault fault) {
-            return fault.kind() == kind && fault.what().startsWith(what);
-        }
-    }
-
     static List<String> exhibits() {
         return Fx.on(() -> Exhibits.all().stream().map(Exhibit::fullName).toList());
     }
@@ -47,15 +32,8 @@ class ExhibitsFitTest {
     @MethodSource("exhibits")
     void nothingOverlapsIsCutOffOrTooSmall(String name) {
         List<Fault> faults = faultsInEverySize(Fx.on(() -> Exhibits.named(name)));
-        List<Known> known = KNOWN.stream().filter(each -> each.exhibit().equals(name)).toList();
 
-        assertThat(faults)
-                .filteredOn(fault -> known.stream().noneMatch(each -> each.matches(fault)))
-                .isEmpty();
-        assertThat(known)
-                .as("known faults that are mended; remove them from the list")
-                .filteredOn(each -> faults.stream().noneMatch(each::matches))
-                .isEmpty();
+        assertThat(faults).isEmpty();
     }
 
     @ParameterizedTest
@@ -67,11 +45,6 @@ class ExhibitsFitTest {
 
             assertThat(new StageMeasure(drawing).faults()).isEmpty();
         }
-    }
-
-    @Test
-    void everyKnownFaultNamesAnExhibit() {
-        assertThat(KNOWN).extracting(Known::exhibit).isSubsetOf(exhibits());
     }
 
     private static List<Fault> faultsInEverySize(Exhibit exhibit) {

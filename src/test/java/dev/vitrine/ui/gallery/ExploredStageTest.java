@@ -203,10 +203,10 @@ class ExploredStageTest {
     }
 
     @Test
-    void morePartitionsThatDoNotFitAreAMatrix() {
+    void morePartitionsThatDoNotFitAreThinRows() {
         orders(13);
         draw(676, 360, null);
-        assertThat(stage.level()).isEqualTo(ZoomLevel.MATRIX);
+        assertThat(stage.level()).isEqualTo(ZoomLevel.ROWS);
     }
 
     @Test

@@ -117,6 +117,6 @@ abstract class GridLesson {
                         false,
                         false,
                         0);
-        needs = new StepNeeds(List.of(), Set.of(needed), Set.of(), true, false, "", outlook);
+        needs = new StepNeeds(List.of(), Set.of(needed), Set.of(), true, false, outlook);
     }
 }

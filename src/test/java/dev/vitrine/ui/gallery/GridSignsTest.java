@@ -36,7 +36,8 @@ class GridSignsTest extends GridLesson {
     @Test
     void aMemberCoversItsRowsWithTheirCommitsAndLags() {
         assertThat(element("committed-orders-1-kitchen").text()).isEqualTo("committed 8");
-        assertThat(element("lag-orders-1-kitchen").text()).isEqualTo("2 waiting");
+        assertThat(element("lag-orders-1-kitchen").text()).isEqualTo("lag 2");
+        assertThat(element("lag-kitchen-orders-1@2").text()).isEqualTo("2 waiting");
         assertThat(element("lag-kitchen").text()).isEqualTo("lag 6");
         assertThat(covers("ann", "lag-orders-1-kitchen")).isTrue();
         assertThat(covers("ben", "lag-orders-2-kitchen")).isTrue();
@@ -198,7 +199,7 @@ class GridSignsTest extends GridLesson {
         assertThat(element("client-shop").bounds().bottom())
                 .isLessThan(element("broker-1").bounds().y());
         assertThat(element("role-orders-1@2").text()).isEqualTo("leader");
-        assertThat(covers("ben", "lag-orders-2-kitchen")).isTrue();
+        assertThat(covers("ben", "chip-kitchen-orders-2")).isTrue();
     }
 
     @Test
@@ -252,7 +253,7 @@ class GridSignsTest extends GridLesson {
     void aRecordThatIsNotThereYetHasNoFrame() {
         script.topic("bills", List.of(List.of(1, 2, 3)));
         script.grow("bills", 0, 2);
-        refer(Sign.LEADER, null);
+        refer(Sign.LEADER, null, new Subject.OfPartition("bills", 0));
         List<Shape> before = draw().shapes();
 
         refer(Sign.RECORDS, new Range(2, 3), new Subject.OfPartition("bills", 0));
@@ -267,22 +268,10 @@ class GridSignsTest extends GridLesson {
         script.start(5);
         script.topic("bills", List.of(List.of(1, 4, 5)));
         script.grow("bills", 0, 2);
-        refer(Sign.LEADER, null);
-        Box before = element("role-bills-0@1").bounds();
+        refer(Sign.LEADER, null, new Subject.OfPartition("orders", 0));
+        Box before = element("role-orders-0@1").bounds();
         refer(Sign.HIGH_WATERMARK, null, new Subject.OfPartition("orders", 0));
-        assertThat(element("role-bills-0@1").bounds()).isEqualTo(before);
-    }
-
-    @Test
-    void aNamedNoteThatIsWiderThanItsColumnStaysInItsRow() {
-        script.start(4);
-        script.start(5);
-        script.start(6);
-        script.topic("bills", List.of(List.of(4, 5, 6)));
-        refer(Sign.HIGH_WATERMARK, null, new Subject.OfPartition("orders", 1));
-        Box leader = element("role-orders-1@2").bounds();
-        assertThat(element("line-high-watermark-orders-1@2").bounds().centreY())
-                .isBetween(leader.y(), leader.bottom());
+        assertThat(element("role-orders-0@1").bounds()).isEqualTo(before);
     }
 
     @Test
@@ -294,20 +283,30 @@ class GridSignsTest extends GridLesson {
     }
 
     @Test
-    void wordsAtTheFirstRecordsStandAboveThemInPlaceOfTheRole() {
-        refer(Sign.VALUE, new Range(2, 3), new Subject.OfPartition("orders", 1));
-        assertThat(draw().labels()).extracting(Shape.Label::text).contains("Fay: 1 pizza");
-        assertThat(draw().element("role-orders-1@2")).isNull();
-        assertThat(element("role-orders-0@1").text()).isEqualTo("leader");
+    void aThinRowSaysItsCommittedOffsetInWords() {
+        height = 260;
+        refer(Sign.RECORDS, null, new Subject.OfPartition("orders", 0));
+        refer(Sign.COMMITTED, null, new Subject.OfGroup("kitchen"));
+
+        DrawnElement committed = element("committed-orders-2-kitchen");
+        assertThat(committed.text()).isEqualTo("committed 6");
+        assertThat(element("replica-orders-2@3").bounds().contains(committed.bounds())).isTrue();
+        assertThat(element("lag-orders-2-kitchen").text()).isEqualTo("lag 4");
     }
 
     @Test
-    void aLowRowHasItsCommittedOffsetBetweenItsOwnerAndItsLag() {
-        height = 220;
-        refer(Sign.COMMITTED, null, new Subject.OfGroup("kitchen"));
-        assertThat(element("committed-orders-2-kitchen").text()).isEqualTo("committed 6");
-        assertThat(covers("ben", "committed-orders-2-kitchen")).isTrue();
-        assertThat(element("lag-orders-2-kitchen").text()).isEqualTo("4");
+    void aValueOnADeadBrokerIsShown() {
+        script.end(3, Event.Ending.KILLED);
+        Reference value =
+                refer(
+                        Sign.VALUE,
+                        new Range(2, 3),
+                        new Subject.OfPartition("orders", 1),
+                        new Subject.OfNode(3));
+
+        assertThat(NamedElements.of(value, draw().elements()).elements())
+                .extracting(DrawnElement::text)
+                .containsExactly("Fay: 1 pizza");
     }
 
     @Test
@@ -327,7 +326,7 @@ class GridSignsTest extends GridLesson {
         Reference continued = refer(Sign.CONTINUED, null);
         assertThat(NamedElements.of(continued, draw().elements()).elements())
                 .extracting(DrawnElement::id)
-                .containsExactly("continued-orders-2-kitchen");
+                .containsExactly("continued-kitchen-orders-2@3");
     }
 
     @Test
@@ -336,18 +335,7 @@ class GridSignsTest extends GridLesson {
         records.reads("kitchen", "ben", 0, 4).reads("kitchen", "ann", 5, 10);
         refer(Sign.CONTINUED, null, new Subject.OfPartition("orders", 0));
 
-        assertThat(element("continued-orders-0-kitchen").text()).endsWith("at 4");
-    }
-
-    @Test
-    void theAwaitedCopiesWaitForTheStudentsAnswer() {
-        actions.add(new Action.Send("shop", 1, -1));
-        refer(Sign.ISR, null);
-        assertThat(draw().element("confirms-orders-0@1")).isNotNull();
-
-        answers = new StageAnswers(List.of(), false, null, null, false, false, true);
-
-        assertThat(draw().element("confirms-orders-0@1")).isNull();
+        assertThat(element("continued-kitchen-orders-0@1").text()).endsWith("at 4");
     }
 
     @Test
@@ -368,7 +356,7 @@ class GridSignsTest extends GridLesson {
 
         refer(Sign.CONTINUED, null);
 
-        assertThat(element("continued-orders-0-kitchen").text())
+        assertThat(element("continued-kitchen-orders-0@1").text())
                 .isEqualTo("ann restarted at committed 4");
     }
 
@@ -380,8 +368,8 @@ class GridSignsTest extends GridLesson {
         assertThat(advice(lag)).startsWith("What it names does not exist at this moment");
 
         script.topic("bills", Collections.nCopies(40, List.of(1, 2, 3)));
-        assertThat(advice(refer(Sign.EPOCH_RECORDS, null)))
-                .startsWith("This cluster needs the grid, which lacks this sign.");
+        assertThat(advice(refer(Sign.TWICE, null)))
+                .endsWith("Name the partition, so that its row is large.");
     }
 
     private String advice(Reference reference) {

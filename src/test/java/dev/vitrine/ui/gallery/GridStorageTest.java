@@ -38,14 +38,14 @@ class GridStorageTest extends GridLesson {
 
         assertThat(texts(refer(Sign.DELETED, null, FIRST))).containsExactly("deleted");
         Box first = element("cell-orders-0@1-4").bounds();
-        assertThat(element("removed-orders-0@1-4").bounds().x()).isEqualTo(first.x());
+        assertThat(element("deleted-orders-0@1-4").bounds().x()).isEqualTo(first.x());
     }
 
     @Test
     void aTombstoneIsReadLikeOtherRecords() {
         records.compacted(Set.of(), Set.of(4L)).reads("kitchen", "ann", 0, 10);
 
-        assertThat(texts(refer(Sign.READ, null, FIRST))).containsExactly("read by ann");
+        assertThat(texts(refer(Sign.READ, null, FIRST))).hasSize(10).containsOnly("read");
     }
 
     @Test

@@ -29,7 +29,7 @@ class SharedColumnTest extends GridLesson {
         assertThat(draw().element("replica-orders-2@1")).isNull();
         assertThat(element("cell-orders-2@3-0").bounds().x())
                 .isEqualTo(element("cell-orders-0@1-0").bounds().x());
-        assertThat(element("waiting-kitchen-orders-2@3-6").text()).isEqualTo("lag 4");
+        assertThat(element("lag-kitchen-orders-2@3").text()).isEqualTo("4 waiting");
 
         script.end(2, Event.Ending.KILLED);
 
@@ -41,7 +41,7 @@ class SharedColumnTest extends GridLesson {
         refer(Sign.COMMITTED, null, new Subject.OfGroup("kitchen"));
         playChapterWithoutBrokers();
 
-        DrawnElement mark = element("committed-here-kitchen-orders-2@3");
+        DrawnElement mark = element("committed-orders-2-kitchen");
         assertThat(mark.text()).isEqualTo("committed 6");
         assertThat(element("cell-orders-2@3-6").bounds().x())
                 .isBetween(mark.bounds().x(), mark.bounds().right());
@@ -50,7 +50,7 @@ class SharedColumnTest extends GridLesson {
     @Test
     void lowRowsOfTheSharedColumnHaveAnOffsetAtEachRecord() {
         height = 300;
-        refer(Sign.OFFSETS, null, new Subject.OfPartition("orders", 2));
+        refer(Sign.OFFSETS, null);
         refer(Sign.POSITION, null, new Subject.OfGroup("nobody"));
         playChapterWithoutBrokers();
 
@@ -68,13 +68,13 @@ class SharedColumnTest extends GridLesson {
         playChapterWithoutBrokers();
 
         assertThat(draw().labels()).extracting(Shape.Label::text).contains("3 brokers");
-        assertThat(covers("ben", "lag-orders-2-kitchen")).isTrue();
+        assertThat(covers("ben", "chip-kitchen-orders-2")).isTrue();
     }
 
     @Test
-    void aLagSaysHowItIsComputedWhenTheTextAlsoRefersToTheCommit() {
-        refer(Sign.LAG, null, new Subject.OfGroup("kitchen"));
-        refer(Sign.COMMITTED, null, new Subject.OfGroup("kitchen"));
+    void aLagSaysHowItIsComputedWhenTheTextAlsoRefersToTheEnd() {
+        refer(Sign.LAG, null);
+        refer(Sign.HIGH_WATERMARK, null);
         playChapterWithoutBrokers();
 
         assertThat(draw().labels())
@@ -88,11 +88,8 @@ class SharedColumnTest extends GridLesson {
         refer(Sign.LAG, null, new Subject.OfGroup("kitchen"));
         playChapterWithoutBrokers();
 
-        Box first = element("waiting-kitchen-orders-1@2-8").bounds();
-        assertThat(
-                        first.inset(-4)
-                                .overlaps(
-                                        element("waiting-kitchen-orders-2@3-6").bounds().inset(-4)))
+        Box first = element("lag-kitchen-orders-1@2").bounds();
+        assertThat(first.inset(-4).overlaps(element("lag-kitchen-orders-2@3").bounds().inset(-4)))
                 .isFalse();
     }
 
@@ -105,7 +102,7 @@ class SharedColumnTest extends GridLesson {
 
         assertThat(NamedElements.of(read, draw().elements()).elements())
                 .extracting(DrawnElement::id)
-                .contains("read-orders-0-kitchen");
+                .contains("read-kitchen-orders-2@3");
     }
 
     @Test
@@ -116,7 +113,7 @@ class SharedColumnTest extends GridLesson {
 
         List<DrawnElement> all = draw().elements();
         assertThat(NamedElements.of(twice, all).advice(all))
-                .contains("The rows are too low for words");
+                .contains("A thin row has no signs at records");
     }
 
     @Test

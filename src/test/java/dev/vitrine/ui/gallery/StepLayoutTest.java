@@ -75,7 +75,6 @@ final class StepLayoutTest {
                         Set.of(),
                         false,
                         false,
-                        "",
                         Outlook.of(Lesson.Picture.CARDS)));
     }
 
@@ -156,7 +155,6 @@ final class StepLayoutTest {
                         Set.of(BILLS),
                         false,
                         false,
-                        "",
                         Outlook.of(Lesson.Picture.CARDS)));
         assertThat(ids()).contains("replica-bills-0@2");
     }
@@ -171,7 +169,6 @@ final class StepLayoutTest {
                         Set.of(),
                         false,
                         false,
-                        "",
                         Outlook.of(Lesson.Picture.CARDS)));
         assertThat(ids()).contains("replica-bills-0@2").doesNotContain("replica-orders-0@2");
         stage.setNeeds(
@@ -181,7 +178,6 @@ final class StepLayoutTest {
                         Set.of(),
                         false,
                         false,
-                        "",
                         Outlook.of(Lesson.Picture.CARDS)));
         assertThat(ids()).contains("replica-bills-0@2", "replica-orders-0@2");
     }
@@ -206,7 +202,6 @@ final class StepLayoutTest {
                         Set.of(),
                         false,
                         true,
-                        "",
                         Outlook.of(Lesson.Picture.CARDS)));
         Box before = box(still(), "broker-1");
         script.emit(new Event.FaultInjected(Event.OUTSIDE, script.nowMs(), "cut shop 1"));
@@ -243,21 +238,14 @@ final class StepLayoutTest {
                                 Set.of(BILLS),
                                 false,
                                 true,
-                                "Look at the orders.  ",
                                 needs.outlook()));
         assertThat(needs.outlook().logs().records()).isEqualTo(Map.of("bills", 1L));
         assertThat(needs.outlook().references()).hasSize(3);
         StepNeeds last = StepNeeds.of(lesson, 1, 0);
         assertThat(last)
                 .isEqualTo(
-                        new StepNeeds(
-                                List.of(),
-                                Set.of(),
-                                Set.of(),
-                                true,
-                                false,
-                                "All are closed.  ",
-                                last.outlook()));
+                        new StepNeeds(List.of(), Set.of(), Set.of(), true, false, last.outlook()));
+
         assertThat(last.outlook().producers())
                 .extracting(ProducerPlan::name)
                 .containsExactly("till");

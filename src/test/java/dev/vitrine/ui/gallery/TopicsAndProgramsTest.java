@@ -226,8 +226,11 @@ class TopicsAndProgramsTest {
 
         DrawnElement committed = element(drawing, "committed-orders-0-kitchen");
         DrawnElement cell = element(drawing, "cell-orders-0@1-2");
-        assertThat(committed.text()).isEqualTo("committed 2, lag 3");
-        assertThat(committed.bounds().x()).isBetween(cell.bounds().x(), cell.bounds().right());
+        assertThat(committed.text()).isEqualTo("committed 2");
+        assertThat(element(drawing, "lag-orders-0-kitchen").text()).isEqualTo("lag 3");
+        assertThat(committed.bounds().x())
+                .isBetween(
+                        element(drawing, "cell-orders-0@1-1").bounds().right(), cell.bounds().x());
         assertThat(element(drawing, "committed-orders-1-kitchen").text())
                 .isEqualTo("nothing committed");
         assertThat(drawing.at(cell.bounds().centreX(), cell.bounds().centreY())).isEqualTo(cell);

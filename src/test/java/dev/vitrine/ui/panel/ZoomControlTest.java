@@ -47,7 +47,7 @@ class ZoomControlTest {
     @Test
     void theLevelIsNamedInTheFrameThatShowsIt() {
         assertThat(labels(770, 300, 440))
-                .containsExactly("Logs · auto", "Rows · auto", "Logs · auto");
+                .containsExactly("Records · auto", "Rows · auto", "Records · auto");
     }
 
     @Test

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import java.nio.file.Path;
 import java.util.Set;
 
-/// What the stage says in lessons on ordinary clusters, also where their texts refer to no sign.
+/// What the stage says in lessons on ordinary clusters.
 @Tag("slow")
 final class OrdinaryLessonsTest {
     private static Set<String> texts(String name) throws InterruptedException {
@@ -44,8 +44,8 @@ final class OrdinaryLessonsTest {
     void aBadRecordHasItsValueItsCommitAndItsCopy() throws InterruptedException {
         assertThat(texts("bad-invoice"))
                 .contains(
-                        "1. process, 2. commit",
-                        "then committed 1",
+                        "It works first, and then it",
+                        "committed 1 = next to read",
                         "failed on the value “total=N/A”",
                         "copy of supplier-invoices-1, offset 1: “total=N/A”");
     }
@@ -54,27 +54,29 @@ final class OrdinaryLessonsTest {
     void aGroupShowsWhereItContinuesAndWhereItGoesBack() throws InterruptedException {
         assertThat(texts("lag-and-replay"))
                 .contains(
-                        "committed 2: the next to read",
+                        "committed 2 = next to read",
                         "report-builder-v2 took over at committed 2",
-                        "reset from 4 to 0");
+                        "before the reset: 4");
     }
 
     @Test
     void aPaymentShowsItsCopiesAndItsRetry() throws InterruptedException {
         assertThat(texts("payments-survive"))
-                .contains("confirms after 3 copies", "confirms after 2 copies", "stored on retry");
+                .contains("acks=all waits for:", "1 in sync, needs 2", "1 refused, trying again");
     }
 
     @Test
-    void aKeyThatMovedShowsItsNewRemainderAndTheValues() throws InterruptedException {
-        assertThat(texts("parcel-keys")).contains("hash of the key ÷ 4", "(was 0)", "delivered");
+    void aKeyThatMovedShowsItsFormerPartitionAndTheValues() throws InterruptedException {
+        assertThat(texts("parcel-keys"))
+                .contains("hash of the key ÷ 3", "this key was in parcel-events-0", "delivered");
     }
 
     @Test
     void aTopicAndAGroupShowTheirAcls() throws InterruptedException {
         assertThat(texts("onboard-a-team"))
                 .contains(
-                        "ACLs of the topic: svc-crm may Write, svc-marketing may Read",
+                        "svc-crm may Write",
+                        "svc-marketing may Read",
                         "no ACL",
                         "refused: no right on group",
                         "logged in as svc-marketing");
@@ -83,11 +85,15 @@ final class OrdinaryLessonsTest {
     @Test
     void bothGroupsOfATopicStayWhereTheTextsReferToOne() throws InterruptedException {
         assertThat(texts("money-transfer"))
-                .contains("reads only committed", "reads everything", "held back", "not read");
+                .contains(
+                        "reads only committed",
+                        "reads everything",
+                        "last stable offset: 2",
+                        "not read");
     }
 
     @Test
-    void aCrashedMemberShowsWhyItIsOut() throws InterruptedException {
-        assertThat(texts("member-crashes")).contains("no heartbeat for 4.5 s: timeout");
+    void theRowsOfACrashedMemberSayWhereTheyCameFrom() throws InterruptedException {
+        assertThat(texts("member-crashes")).contains("taken from notifier-2");
     }
 }

@@ -9,7 +9,7 @@ import dev.vitrine.picture.frames.parts.Countdowns;
 import dev.vitrine.picture.frames.parts.Tooltips;
 import dev.vitrine.picture.scene.Highlight;
 import dev.vitrine.picture.scene.RecordContents;
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.DrawnElement;
@@ -35,6 +35,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -47,7 +48,7 @@ public final class BrokerCards {
     private static final double NOTE_AIR = 8;
 
     private final DrawingBuilder drawing;
-    private final StageContent content;
+    private final StageScene scene;
     private final StageGeometry geometry;
     private final Highlight highlight;
     private final List<ReplicaShape> replicaShapes = new ArrayList<>();
@@ -61,23 +62,23 @@ public final class BrokerCards {
     public BrokerCards(
             DrawingBuilder drawing,
             Palette palette,
-            StageContent content,
+            StageScene scene,
             StageGeometry geometry,
             Highlight highlight,
             RecordHighlight wanted,
             RecordContents contents,
             Placer placer) {
         this.placer = placer;
-        this.rules = new SignRules(content, contents);
+        this.rules = new SignRules(scene, contents);
         this.drawing = drawing;
-        this.content = content;
+        this.scene = scene;
         this.geometry = geometry;
         this.highlight = highlight;
         this.rows =
                 new CardRows(
                         drawing,
                         palette,
-                        content,
+                        scene,
                         geometry,
                         highlight,
                         replicaShapes,
@@ -91,7 +92,7 @@ public final class BrokerCards {
     /// Places cards and rows before anything is drawn, since the wires under the cards end at the
     /// rows.
     private void place() {
-        List<NodeView> brokers = content.brokers();
+        List<NodeView> brokers = scene.brokers();
         for (int i = 0; i < brokers.size(); i++) {
             Box card = geometry.cards().get(i);
             cardOf.put(brokers.get(i).id(), card);
@@ -129,7 +130,7 @@ public final class BrokerCards {
     }
 
     public void draw() {
-        for (NodeView node : content.brokers()) {
+        for (NodeView node : scene.brokers()) {
             Box card = cardOf.get(node.id());
             if (card != null) {
                 card(node, card);
@@ -146,12 +147,12 @@ public final class BrokerCards {
         drawing.add(
                 new Shape.Plate(
                         card, RADIUS, Tint.of(ground), edge, selected ? SELECTED_EDGE : 1, dash));
-        drawing.add(element(content, node, card));
+        drawing.add(element(scene, node, card));
         double secondY = card.y() + geometry.header().secondY();
         CardHeader header =
                 new CardHeader(
                         drawing,
-                        content,
+                        scene,
                         node,
                         card,
                         padding(),
@@ -173,23 +174,23 @@ public final class BrokerCards {
                         .map(line -> Place.leftIn(line, Tint.of(ground)))
                         .toList();
         rules.ofBroker(node).forEach(note -> placer.add(note, places));
-        new Countdowns(content).of(node).ifPresent(its -> its.add(drawing, placer, places));
+        new Countdowns(scene).of(node).ifPresent(its -> its.add(drawing, placer, places));
         if (geometry.header().hasSecond()
-                && !content.options().isLesson()
-                && !content.rowsOn(node.id()).isEmpty()) {
+                && !scene.options().isLesson()
+                && !scene.rowsOn(node.id()).isEmpty()) {
             summary(node, card, x, secondY, ground);
         }
         asRows(node, card, ground);
     }
 
-    public static DrawnElement element(StageContent content, NodeView node, Box card) {
-        String internal = internal(content, node);
+    public static DrawnElement element(StageScene scene, NodeView node, Box card) {
+        String internal = internal(scene, node);
         return new DrawnElement(
                 "broker-" + node.id(),
                 DrawnElement.Role.BROKER,
                 say("Broker %s", node.id()),
                 node.state().name(),
-                Tooltips.of(node, content) + (internal.isEmpty() ? "" : "\n" + internal),
+                Tooltips.of(node, scene) + (internal.isEmpty() ? "" : "\n" + internal),
                 card,
                 new Subject.OfNode(node.id()));
     }
@@ -200,7 +201,7 @@ public final class BrokerCards {
 
     /// The number of replicas on a broker, on the second line from `x` on.
     private void summary(NodeView node, Box card, double x, double y, Ink ground) {
-        List<PartitionView> here = content.rowsOn(node.id());
+        List<PartitionView> here = scene.rowsOn(node.id());
         long leaders = here.stream().filter(each -> each.leader() == node.id()).count();
         String lead = say("%s {leader|leaders}", NumberFormats.grouped(leaders));
         long followers = here.size() - leaders;
@@ -226,7 +227,7 @@ public final class BrokerCards {
         List<PartitionView> rest = rows.hidden(node);
         if (!rest.isEmpty()) {
             double y = rows.rowCentre(card, drawn);
-            OverflowLine.draw(drawing, content, node, rest, card, padding(), y, ground);
+            OverflowLine.draw(drawing, scene, node, rest, card, padding(), y, ground);
             drawn++;
         }
         if (card.height() <= geometry.header().height()) {
@@ -258,18 +259,18 @@ public final class BrokerCards {
 
     /// Whether `TopicRule` says that a broker has no replica.
     private boolean isSaidByRule(NodeView node) {
-        return content.options().refersTo(Sign.NO_REPLICA, new Subject.OfNode(node.id()));
+        return scene.options().refersTo(Sign.NO_REPLICA, new Subject.OfNode(node.id()));
     }
 
     private String emptyText(NodeView node) {
-        if (content.opened() != null) {
-            return say("no replica of %s", content.opened());
+        if (scene.opened() != null) {
+            return say("no replica of %s", scene.opened());
         }
-        if (content.leftOut().hasReplicaOn(node.id(), content.snapshot())) {
+        if (scene.leftOut().hasReplicaOn(node.id(), scene.snapshot())) {
             return say("only other topics");
         }
         // Once there are partitions, they may have been moved away from this broker.
-        return say(content.partitions().isEmpty() ? "no partitions yet" : "no partitions");
+        return say(scene.partitions().isEmpty() ? "no partitions yet" : "no partitions");
     }
 
     private void note(Box card, double centreY, String text, Ink ink, Ink ground) {
@@ -281,12 +282,12 @@ public final class BrokerCards {
     /// Internal topics are one line with the number of their partitions. On a low stage only the
     /// card's tip has it.
     private void foot(NodeView node, Box card, double y, Ink ground) {
-        String words = internal(content, node);
+        String words = internal(scene, node);
         if (words.isEmpty() || geometry.footHeight() == 0) {
             return;
         }
         double room = card.width() - 2 * padding();
-        List<PartitionView> internal = content.internalOn(node.id());
+        List<PartitionView> internal = scene.internalOn(node.id());
         String counts = counts(internal);
         boolean isOneTopic =
                 internal.stream().map(each -> each.id().topic()).distinct().count() == 1;
@@ -311,15 +312,15 @@ public final class BrokerCards {
                         new Subject.OfNode(node.id())));
         SignMeaning meaning =
                 SignMeaning.of(Sign.INTERNAL_TOPIC, Ink.ACCENT, new Subject.OfNode(node.id()));
-        if (content.options().refersTo(meaning)) {
+        if (scene.options().refersTo(meaning)) {
             double width = Math.min(room, drawing.width(written, TextStyle.SMALL));
             Box box = new Box(card.x() + padding(), y - FOOT_LINE / 2, width, FOOT_LINE);
             drawing.sign("internal-sign-" + node.id(), written, box, meaning);
         }
     }
 
-    private static String internal(StageContent content, NodeView node) {
-        List<PartitionView> internal = content.internalOn(node.id());
+    private static String internal(StageScene scene, NodeView node) {
+        List<PartitionView> internal = scene.internalOn(node.id());
         if (internal.isEmpty()) {
             return "";
         }
@@ -339,5 +340,21 @@ public final class BrokerCards {
 
     private static Ink mutedOn(Ink ground) {
         return ground == Ink.DEAD_CARD ? Ink.DEAD_TEXT : Ink.MUTED;
+    }
+
+    /// Empty for a broker without replicas of Kafka's own topics.
+    public static Optional<Note> internalTopics(StageScene scene, NodeView node) {
+        return scene.internalOn(node.id()).stream()
+                .findFirst()
+                .map(first ->
+                        scene.note(
+                                "internal-sign-" + node.id(),
+                                Note.Look.QUIET,
+                                SignMeaning.of(
+                                        Sign.INTERNAL_TOPIC,
+                                        Ink.ACCENT,
+                                        new Subject.OfNode(node.id())),
+                                internal(scene, node),
+                                first.id().topic()));
     }
 }

@@ -10,8 +10,8 @@ import dev.vitrine.picture.frames.parts.CardBadge;
 import dev.vitrine.picture.frames.parts.NodeBadges;
 import dev.vitrine.picture.frames.parts.Tooltips;
 import dev.vitrine.picture.scene.Pulsing;
-import dev.vitrine.picture.scene.StageContent;
 import dev.vitrine.picture.scene.StageOptions;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.scene.TurnControl;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawingAction;
@@ -72,7 +72,7 @@ public final class CardHeader {
                     NodeState.FAILED);
 
     private final DrawingBuilder drawing;
-    private final StageContent content;
+    private final StageScene scene;
     private final NodeView node;
     private final Box card;
     private final double padding;
@@ -105,33 +105,33 @@ public final class CardHeader {
     /// @param secondY that of the line below; NaN for none
     CardHeader(
             DrawingBuilder drawing,
-            StageContent content,
+            StageScene scene,
             NodeView node,
             Box card,
             double padding,
             Tint on,
             double firstY,
             double secondY) {
-        this(drawing, content, node, card, padding, on, firstY, secondY, false);
+        this(drawing, scene, node, card, padding, on, firstY, secondY, false);
     }
 
     /// The heading of a broker's column in the grid. There the rows show roles, and a frame the
     /// rack.
     public static CardHeader ofColumn(
             DrawingBuilder drawing,
-            StageContent content,
+            StageScene scene,
             NodeView node,
             Box column,
             Tint on,
             double firstY,
             double secondY) {
         double padding = Math.clamp(Math.floor(column.width() / 16), 4, 12);
-        return new CardHeader(drawing, content, node, column, padding, on, firstY, secondY, true);
+        return new CardHeader(drawing, scene, node, column, padding, on, firstY, secondY, true);
     }
 
     private CardHeader(
             DrawingBuilder drawing,
-            StageContent content,
+            StageScene scene,
             NodeView node,
             Box card,
             double padding,
@@ -141,7 +141,7 @@ public final class CardHeader {
             boolean isColumn) {
         this.isColumn = isColumn;
         this.drawing = drawing;
-        this.content = content;
+        this.scene = scene;
         this.node = node;
         this.card = card;
         this.padding = padding;
@@ -195,12 +195,12 @@ public final class CardHeader {
         drawing.add(name.label());
         x = name.label().box().right() + NAME_GAP;
         role();
-        NodePills pills = new NodePills(content, node);
+        NodePills pills = new NodePills(scene, node);
         pill(pills.role());
         boolean controls =
-                content.snapshot().controller().node() == node.id()
+                scene.snapshot().controller().node() == node.id()
                         && node.broker()
-                        && content.wants(Sign.MAJORITY, Sign.ACTIVE_CONTROLLER)
+                        && scene.wants(Sign.MAJORITY, Sign.ACTIVE_CONTROLLER)
                         && options().explains(Term.CONTROLLER);
         NodeBadges faults = NodeBadges.of(node.faults());
         double faulty = faults.isEmpty() ? 0 : GAP + width(faults.summary());
@@ -208,7 +208,7 @@ public final class CardHeader {
         boolean said = state(least + faulty, least + (faults.isEmpty() ? 0 : GAP + ALERT_BADGE));
         boolean fenced = node.fenced() && node.isUp() && options().explains(Term.CONTROLLER);
         boolean lagging =
-                content.isLagging(node) && options().explains(Term.ISR) && !options().isLesson();
+                scene.isLagging(node) && options().explains(Term.ISR) && !options().isLesson();
         if (controls) {
             controller(faulty, lagging ? GAP + width(say(LAG)) : 0);
         }
@@ -246,8 +246,8 @@ public final class CardHeader {
     }
 
     private boolean isThrottled() {
-        return content.rowsOn(node.id()).stream()
-                .anyMatch(each -> !content.snapshot().throttling().of(each, node.id()).isEmpty());
+        return scene.rowsOn(node.id()).stream()
+                .anyMatch(each -> !scene.snapshot().throttling().of(each, node.id()).isEmpty());
     }
 
     /// Draws the first form that fits.
@@ -262,21 +262,21 @@ public final class CardHeader {
     }
 
     private StageOptions options() {
-        return content.options();
+        return scene.options();
     }
 
     /// The role of the only partition.
     private void role() {
-        List<PartitionView> here = content.rowsOn(node.id());
-        if (isColumn || !content.isNamedInHeader() || here.isEmpty()) {
+        List<PartitionView> here = scene.rowsOn(node.id());
+        if (isColumn || !scene.isNamedInHeader() || here.isEmpty()) {
             return;
         }
         if (!node.isUp() && here.getFirst().leader() != node.id()) {
             // That it is down says enough.
             return;
         }
-        RoleWord role = RoleWord.of(content, node, here.getFirst(), on).sized(isLarge());
-        if (role.isShown(content, here.getFirst()) && hasRoom(role.width(drawing))) {
+        RoleWord role = RoleWord.of(scene, node, here.getFirst(), on).sized(isLarge());
+        if (role.isShown() && hasRoom(role.width(drawing))) {
             x = role.draw(drawing, x, y, node, here.getFirst().id()) + GAP;
         }
     }
@@ -364,7 +364,7 @@ public final class CardHeader {
             String state = NodePills.word(node.state());
             return state == null ? null : say(state);
         }
-        String age = " " + say("%s ago", NumberFormats.duration(content.nowMs() - node.sinceMs()));
+        String age = " " + say("%s ago", NumberFormats.duration(scene.nowMs() - node.sinceMs()));
         String state = NodeStateText.capitals(node.state());
         return switch (node.state()) {
             case RUNNING -> null;
@@ -412,7 +412,7 @@ public final class CardHeader {
                 hasRoom(width(say("CONTROLLER")) + faulty + more)
                         ? say("CONTROLLER")
                         : hasRoom(width(CTRL) + faulty) ? CTRL : "C";
-        String state = say("epoch %s", content.snapshot().controller().epoch());
+        String state = say("epoch %s", scene.snapshot().controller().epoch());
         if (hasRoom(width(text))) {
             badge("controller-", text, state, Ink.ON_CONTROLLER, fill, fill);
         }
@@ -420,7 +420,7 @@ public final class CardHeader {
 
     /// A lock and the word, or only the lock when the word does not fit.
     private void fenced() {
-        boolean isCutOff = content.snapshot().isCutOff(node.id());
+        boolean isCutOff = scene.snapshot().isCutOff(node.id());
         String word = say(isCutOff ? "CUT OFF" : "FENCED");
         double width = width(word) + SIGN;
         boolean wordy = hasRoom(width);
@@ -464,7 +464,7 @@ public final class CardHeader {
                         DrawnElement.Role.BADGE,
                         text,
                         state,
-                        Tooltips.of(node, content),
+                        Tooltips.of(node, scene),
                         box,
                         new Subject.OfNode(node.id())));
     }

@@ -1,11 +1,15 @@
 package dev.vitrine.picture.frames.cards;
 
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
+import dev.vitrine.picture.frames.geometry.ExploredLevels;
 import dev.vitrine.picture.frames.geometry.RowCardLayout;
 import dev.vitrine.picture.frames.geometry.RowMeasures;
 import dev.vitrine.picture.frames.geometry.StageGeometry;
+import dev.vitrine.picture.frames.parts.StageLogs;
 import dev.vitrine.picture.frames.parts.Tooltips;
+import dev.vitrine.picture.logs.Detail;
 import dev.vitrine.picture.logs.LogDrawing;
 import dev.vitrine.picture.logs.OffsetWindow;
 import dev.vitrine.picture.logs.ReplicaRole;
@@ -14,7 +18,7 @@ import dev.vitrine.picture.scene.Highlight;
 import dev.vitrine.picture.scene.PartitionHealth;
 import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.picture.scene.Replication;
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.scene.ZoomLevel;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawingBuilder;
@@ -25,9 +29,9 @@ import dev.vitrine.picture.shapes.Palette;
 import dev.vitrine.picture.shapes.RecordHighlight;
 import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.picture.signs.LogLines;
 import dev.vitrine.picture.signs.Placer;
-import dev.vitrine.picture.signs.marks.RowNotes;
-import dev.vitrine.picture.signs.marks.StageLogs;
+import dev.vitrine.picture.signs.marks.LogMarks;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
@@ -35,9 +39,11 @@ import dev.vitrine.projection.snapshot.Subject;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /// Draws the rows of the brokers' cards: partition, role, log, log end offset. The log has squares
 /// at [ZoomLevel#LANES]. [RecordRows] draws those at [ZoomLevel#RECORDS].
@@ -52,21 +58,21 @@ public final class CardRows {
 
     private final DrawingBuilder drawing;
     private final Palette palette;
-    private final StageContent content;
+    private final StageScene scene;
     private final StageGeometry geometry;
     private final Highlight highlight;
     private final List<ReplicaShape> replicaShapes;
     private final RowMeasures measures;
     private final StageLogs logs;
     private final RecordRows records;
-    private final RowNotes notes;
+    private final LogMarks notes;
     private final Map<Integer, List<PartitionView>> orderedOn = new LinkedHashMap<>();
     private final Map<Subject, Double> rowY = new LinkedHashMap<>();
 
     CardRows(
             DrawingBuilder drawing,
             Palette palette,
-            StageContent content,
+            StageScene scene,
             StageGeometry geometry,
             Highlight highlight,
             List<ReplicaShape> replicaShapes,
@@ -75,13 +81,17 @@ public final class CardRows {
             Placer placer) {
         this.drawing = drawing;
         this.palette = palette;
-        this.content = content;
+        this.scene = scene;
         this.geometry = geometry;
         this.highlight = highlight;
         this.replicaShapes = replicaShapes;
-        this.measures = RowMeasures.of(drawing::width, content, geometry);
-        this.logs = new StageLogs(drawing, palette, content, contents, wanted);
-        this.notes = new RowNotes(content, contents, placer, CopyLines.areDrawn(content, geometry));
+        this.measures = RowMeasures.of(drawing::width, scene, geometry);
+        this.logs = new StageLogs(drawing, palette, scene, contents, wanted);
+        Set<Sign> drawnHere = EnumSet.of(Sign.SENT_AGAIN);
+        if (CopyLines.areDrawn(scene, geometry)) {
+            drawnHere.addAll(List.of(Sign.BARRIER, Sign.COPY_LINE));
+        }
+        this.notes = new LogMarks(scene, contents, placer, drawnHere);
         this.records = new RecordRows(logs, geometry, notes);
     }
 
@@ -91,10 +101,10 @@ public final class CardRows {
 
     /// Fixes where a card's rows are.
     void place(NodeView node, Box card) {
-        List<PartitionView> rows = content.rowsOn(node.id());
+        List<PartitionView> rows = scene.rowsOn(node.id());
         int shown = geometry.shown(rows.size());
         List<PartitionView> ordered =
-                shown < rows.size() ? PartitionHealth.first(content, node) : rows;
+                shown < rows.size() ? PartitionHealth.first(scene, node) : rows;
         orderedOn.put(node.id(), ordered);
         for (int row = 0; row < shown; row++) {
             TopicPartition id = ordered.get(row).id();
@@ -149,8 +159,9 @@ public final class CardRows {
         ReplicaRole role = ReplicaRole.of(node, partition);
         Tint on = Tint.of(ground);
         Box band = band(card, y);
-        Replication replication = new Replication(content, partition);
-        if (InSyncFrame.isAroundRow(replication, node.id())) {
+        Replication replication = new Replication(scene, partition);
+        if (ExploredLevels.showsSigns(scene, geometry)
+                && InSyncFrame.isAroundRow(replication, node.id())) {
             on =
                     InSyncFrame.aroundRow(
                             drawing, replication, node.id(), band, ground, isOfRecords());
@@ -173,11 +184,11 @@ public final class CardRows {
         if (isOfRecords()) {
             Box extent =
                     records.draw(node, partition, role, band, geometry.nameLine(card), on, signs);
-            Ink hue = Ink.hue(content.hue(id));
-            replicaShapes.add(ReplicaShape.of(content, palette, node, partition, extent, hue, on));
+            Ink hue = Ink.hue(scene.hue(id));
+            replicaShapes.add(ReplicaShape.of(scene, palette, node, partition, extent, hue, on));
         } else {
             double end = label(card, y, partition, role, on);
-            if (content.isExplored()) {
+            if (scene.isExplored()) {
                 TopicName.add(drawing, subject, card.x() + padding(), y, end, measures.label());
             }
             role(card, y, node, partition, role, on, signs);
@@ -221,7 +232,7 @@ public final class CardRows {
             ReplicaRole role,
             Tint on,
             Signs signs) {
-        if (!content.options().isLesson()) {
+        if (!scene.options().isLesson()) {
             signs.add(
                     switch (role) {
                         case LEADER -> Signs.LEADS;
@@ -230,8 +241,8 @@ public final class CardRows {
                         case GONE -> Signs.OFFLINE;
                     });
         }
-        RoleWord word = RoleWord.of(content, node, partition, on);
-        if (word.isShown(content, partition) && !content.isNamedInHeader()) {
+        RoleWord word = RoleWord.of(scene, node, partition, on);
+        if (word.isShown() && !scene.isNamedInHeader()) {
             word.draw(drawing, card.x() + measures.chipX(), y, node, partition.id());
         }
     }
@@ -265,22 +276,26 @@ public final class CardRows {
         int columns = measures.cells(card.width());
         StageLogs.Room room = new StageLogs.Room(box, pitch, columns, on);
         LogDrawing drawn = logs.draw(node, partition, log, room, signs);
-        notes.add(
-                partition,
-                drawn,
-                content.rowsOn(node.id()).size() == 1
-                        ? List.of(geometry.nameLine(card))
-                        : List.of());
+        // The squares of free play have no room for words.
+        if (scene.options().isLesson() || drawn.track().window().detail() == Detail.NAMED) {
+            notes.add(
+                    partition,
+                    drawn,
+                    scene.rowsOn(node.id()).size() == 1
+                            ? List.of(geometry.nameLine(card))
+                            : List.of(),
+                    LogLines.NONE);
+        }
         OffsetWindow window = drawn.track().window();
         double end = window.x(Math.clamp(log.logEndOffset(), window.from(), window.to()));
-        Ink hue = Ink.hue(content.hue(partition.id()));
+        Ink hue = Ink.hue(scene.hue(partition.id()));
         Box extent =
                 new Box(
                         box.x(),
                         box.y(),
                         StageGeometry.clamp(end - box.x(), measures.cellPitch(), box.width()),
                         box.height());
-        replicaShapes.add(ReplicaShape.of(content, palette, node, partition, extent, hue, on));
+        replicaShapes.add(ReplicaShape.of(scene, palette, node, partition, extent, hue, on));
     }
 
     /// @return where it ends
@@ -288,12 +303,12 @@ public final class CardRows {
         TopicPartition id = partition.id();
         Ink ink =
                 switch (role) {
-                    case LEADER -> Ink.hueText(content.hue(id));
+                    case LEADER -> Ink.hueText(scene.hue(id));
                     case IN_SYNC, OUT_OF_SYNC -> Ink.MUTED;
                     case GONE -> Ink.DEAD_TEXT;
                 };
         String text =
-                content.options().explains(Term.PARTITION)
+                scene.options().explains(Term.PARTITION)
                         ? drawing.fit(id, measures.labelWidth(), measures.label())
                         : drawing.fitName(id.topic(), measures.labelWidth(), measures.label());
         return drawing.label(card.x() + measures.padding(), y, text, measures.label(), ink, on);

@@ -4,9 +4,10 @@ import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
+import dev.vitrine.picture.frames.geometry.ExploredLevels;
 import dev.vitrine.picture.frames.geometry.StageGeometry;
 import dev.vitrine.picture.scene.Replication;
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.Ink;
@@ -64,32 +65,28 @@ public final class CopyLines {
         this.drawing = drawing;
         this.replication = replication;
         this.geometry = geometry;
-        this.hue = replication.content().hue(replication.partition().id());
+        this.hue = replication.scene().hue(replication.partition().id());
     }
 
     /// They need a stage with one partition, and cards that lie one below the other.
-    static boolean areDrawn(StageContent content, StageGeometry geometry) {
+    static boolean areDrawn(StageScene scene, StageGeometry geometry) {
         Box first = geometry.cards().getFirst();
-        return content.showsSigns()
-                && content.options().explains(Term.FOLLOWER)
-                && Replication.ofOnly(content).isPresent()
-                && first.width() >= (content.isNarrow() ? NARROW_CARD_WIDTH_MIN : CARD_WIDTH_MIN)
+        return ExploredLevels.showsSigns(scene, geometry)
+                && scene.options().explains(Term.FOLLOWER)
+                && Replication.ofOnly(scene).isPresent()
+                && first.width() >= (scene.isNarrow() ? NARROW_CARD_WIDTH_MIN : CARD_WIDTH_MIN)
                 && areStacked(geometry.cards());
     }
 
     public static void draw(
-            DrawingBuilder drawing,
-            StageContent content,
-            StageGeometry geometry,
-            TakenPlaces taken) {
-        if (areDrawn(content, geometry)) {
-            new CopyLines(drawing, Replication.ofOnly(content).orElseThrow(), geometry, taken)
-                    .draw();
+            DrawingBuilder drawing, StageScene scene, StageGeometry geometry, TakenPlaces taken) {
+        if (areDrawn(scene, geometry)) {
+            new CopyLines(drawing, Replication.ofOnly(scene).orElseThrow(), geometry, taken).draw();
         }
     }
 
     private void draw() {
-        List<Integer> order = replication.content().brokers().stream().map(NodeView::id).toList();
+        List<Integer> order = replication.scene().brokers().stream().map(NodeView::id).toList();
         int leader = order.indexOf(replication.partition().leader());
         for (int follower : replication.followers()) {
             int place = order.indexOf(follower);
@@ -133,7 +130,7 @@ public final class CopyLines {
         double height = DrawingBuilder.PILL_HEIGHT;
         boolean hasWord =
                 replication.copies(follower)
-                        && replication.content().wants(Sign.COPY_LINE)
+                        && replication.scene().wants(Sign.COPY_LINE)
                         && taken.isFree(new Box(centre - width / 2, y - height / 2, width, height));
         return hasWord ? line.union(drawing.pill(centre, y, text, Ink.hueText(hue), false)) : line;
     }
@@ -141,8 +138,8 @@ public final class CopyLines {
     /// The way past the cards between a leader and a follower, along the arrow or around a broker
     /// that is down; null where a copy moves straight to its place.
     public static @Nullable Route pastOthers(
-            StageContent content, StageGeometry geometry, int leader, int follower) {
-        List<Integer> order = content.brokers().stream().map(NodeView::id).toList();
+            StageScene scene, StageGeometry geometry, int leader, int follower) {
+        List<Integer> order = scene.brokers().stream().map(NodeView::id).toList();
         List<Box> cards = geometry.cards();
         int from = order.indexOf(leader);
         int to = order.indexOf(follower);
@@ -152,10 +149,10 @@ public final class CopyLines {
         }
         boolean allAreUp =
                 order.subList(Math.min(from, to) + 1, Math.max(from, to)).stream()
-                        .allMatch(content::isUp);
-        return allAreUp && !areDrawn(content, geometry)
+                        .allMatch(scene::isUp);
+        return allAreUp && !areDrawn(scene, geometry)
                 ? null
-                : Route.of(side(content, cards.get(from), cards.get(to), between - 1));
+                : Route.of(side(scene, cards.get(from), cards.get(to), between - 1));
     }
 
     private static boolean areStacked(List<Box> cards) {
@@ -163,10 +160,10 @@ public final class CopyLines {
     }
 
     /// It leaves the leader's card at the nearer corner, so that it crosses no consumer's wire.
-    private static Shape.Wire side(StageContent content, Box from, Box to, int lane) {
+    private static Shape.Wire side(StageScene scene, Box from, Box to, int lane) {
         double x =
                 from.right()
-                        + (content.isNarrow()
+                        + (scene.isNarrow()
                                 ? NARROW_LANE_FIRST + lane * NARROW_LANE
                                 : LANE_FIRST + lane * LANE);
         double start = to.y() > from.y() ? from.bottom() - CORNER : from.y() + CORNER;
@@ -177,7 +174,7 @@ public final class CopyLines {
     private Box alongTheSide(int follower, Box from, Box to, int lane) {
         boolean down = to.y() > from.y();
         double edge = from.right();
-        Shape.Wire side = side(replication.content(), from, to, lane);
+        Shape.Wire side = side(replication.scene(), from, to, lane);
         double x = side.x1();
         double start = side.y1();
         double end = side.y2();

@@ -6,7 +6,7 @@ import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.picture.frames.geometry.StageGeometry;
 import dev.vitrine.picture.scene.Replication;
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.Ink;
@@ -57,12 +57,12 @@ public final class InSyncFrame {
     public static void aroundCards(
             DrawingBuilder below,
             DrawingBuilder above,
-            StageContent content,
+            StageScene scene,
             StageGeometry geometry,
             BrokerCards brokers,
             Placer placer) {
-        if (content.options().explains(Term.ISR)) {
-            Replication.ofOnly(content)
+        if (scene.options().explains(Term.ISR)) {
+            Replication.ofOnly(scene)
                     .ifPresent(only ->
                             new InSyncFrame(only, geometry, brokers, placer).draw(below, above));
         }
@@ -187,11 +187,10 @@ public final class InSyncFrame {
 
     /// Whether a replica's row has a frame of its own.
     static boolean isAroundRow(Replication replication, int node) {
-        StageContent content = replication.content();
-        return content.showsSigns()
-                && content.options().explains(Term.ISR)
-                && content.chapterWants(Sign.ISR)
-                && content.partitions().size() > 1
+        StageScene scene = replication.scene();
+        return scene.options().explains(Term.ISR)
+                && scene.chapterWants(Sign.ISR)
+                && scene.partitions().size() > 1
                 && replication.partition().replicas().size() > 1
                 && replication.partition().isr().contains(node);
     }

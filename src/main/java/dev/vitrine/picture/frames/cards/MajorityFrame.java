@@ -7,7 +7,7 @@ import dev.vitrine.lesson.Term;
 import dev.vitrine.picture.frames.geometry.ControllerStrip;
 import dev.vitrine.picture.frames.parts.Tooltips;
 import dev.vitrine.picture.scene.Highlight;
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.DrawnElement;
@@ -23,7 +23,7 @@ import java.util.List;
 
 /// Draws the controllers that are no brokers: round cards in a frame that says whether they are a
 /// majority.
-public record MajorityFrame(DrawingBuilder drawing, StageContent content, Highlight highlight) {
+public record MajorityFrame(DrawingBuilder drawing, StageScene scene, Highlight highlight) {
     private static final double RADIUS = 21;
     private static final double CARD_RADIUS = 16;
     private static final double EDGE = 2;
@@ -33,7 +33,7 @@ public record MajorityFrame(DrawingBuilder drawing, StageContent content, Highli
     private static final double SECOND_Y = 37;
 
     public void draw(ControllerStrip strip) {
-        List<NodeView> controllers = content.controllers();
+        List<NodeView> controllers = scene.controllers();
         if (controllers.isEmpty()) {
             return;
         }
@@ -42,11 +42,11 @@ public record MajorityFrame(DrawingBuilder drawing, StageContent content, Highli
         for (int i = 0; i < controllers.size(); i++) {
             card(controllers.get(i), strip.card(i), strip.hasTwoLines());
         }
-        WaitingChanges.request(drawing, content, strip.request());
+        WaitingChanges.request(drawing, scene, strip.request());
     }
 
     private void frame(Box frame) {
-        Majority majority = Majority.of(content.snapshot());
+        Majority majority = Majority.of(scene.snapshot());
         Ink edge = majority.isLost() ? Ink.DANGER : Ink.ACCENT;
         Ink ink = majority.isLost() ? Ink.DANGER_TEXT : Ink.ACCENT;
         Tint wash = Tint.mix(edge, WASH, Ink.STAGE);
@@ -60,14 +60,14 @@ public record MajorityFrame(DrawingBuilder drawing, StageContent content, Highli
     }
 
     private String words(Majority majority) {
-        if (!content.options().explains(Term.QUORUM)) {
+        if (!scene.options().explains(Term.QUORUM)) {
             return say("controllers: the active one chooses the leaders");
         }
         if (!majority.isLost()) {
             return say("%s of %s controllers run: a majority", majority.running(), majority.all());
         }
         return say(
-                content.snapshot().controller().isKnown()
+                scene.snapshot().controller().isKnown()
                         ? "%s of %s controllers {1$runs|run}: no majority"
                         : "%s of %s controllers {1$runs|run}: no majority, so none is active",
                 majority.running(),
@@ -89,11 +89,11 @@ public record MajorityFrame(DrawingBuilder drawing, StageContent content, Highli
                         DrawnElement.Role.BROKER,
                         say("Controller %s", node.id()),
                         node.state().name(),
-                        Tooltips.of(node, content),
+                        Tooltips.of(node, scene),
                         card,
                         subject));
         double second = hasTwoLines ? card.y() + SECOND_Y : Double.NaN;
-        new CardHeader(drawing, content, node, card, PADDING, ground, card.y() + NAME_Y, second)
+        new CardHeader(drawing, scene, node, card, PADDING, ground, card.y() + NAME_Y, second)
                 .draw();
     }
 }

@@ -6,7 +6,7 @@ import static dev.vitrine.text.Texts.say;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.picture.frames.parts.CardBadge;
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Ink;
 import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.projection.snapshot.Snapshot.NodeState;
@@ -19,7 +19,7 @@ import java.util.List;
 
 /// The pills beside a node's name. Each list has the forms of one pill, the longest first, and is
 /// empty if the node has no such pill.
-record NodePills(StageContent content, NodeView node) {
+record NodePills(StageScene scene, NodeView node) {
     /// Of a controller that is no broker.
     List<CardBadge> role() {
         Subject subject = new Subject.OfNode(node.id());
@@ -27,11 +27,11 @@ record NodePills(StageContent content, NodeView node) {
         if (node.broker() || node.state() != NodeState.RUNNING) {
             return List.of();
         }
-        if (content.snapshot().controller().node() == node.id()) {
+        if (scene.snapshot().controller().node() == node.id()) {
             SignMeaning active = SignMeaning.of(Sign.ACTIVE_CONTROLLER, Ink.ACCENT, subject);
             return List.of(CardBadge.pill(id, say("active"), true, active));
         }
-        if (!content.wants(Sign.STANDBY, Sign.ACTIVE_CONTROLLER)) {
+        if (!scene.wants(Sign.STANDBY, Sign.ACTIVE_CONTROLLER)) {
             return List.of();
         }
         SignMeaning standby = SignMeaning.of(Sign.STANDBY, Ink.MUTED, subject);
@@ -40,8 +40,8 @@ record NodePills(StageContent content, NodeView node) {
 
     List<CardBadge> rack() {
         if (node.rack().isEmpty()
-                || !content.options().explains(Term.RACK)
-                || !content.chapterWants(Sign.RACK, Sign.READS_FROM, Sign.REPLICA_LIST)) {
+                || !scene.options().explains(Term.RACK)
+                || !scene.chapterWants(Sign.RACK, Sign.READS_FROM, Sign.REPLICA_LIST)) {
             return List.of();
         }
         String id = "rack-" + node.id();

@@ -3,7 +3,7 @@ package dev.vitrine.picture.frames.cards;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.picture.scene.PartitionHealth;
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.DrawnElement;
@@ -24,7 +24,7 @@ final class OverflowLine {
 
     static void draw(
             DrawingBuilder drawing,
-            StageContent content,
+            StageScene scene,
             NodeView node,
             List<PartitionView> rest,
             Box card,
@@ -34,7 +34,7 @@ final class OverflowLine {
         long healthy =
                 rest.stream()
                         .filter(each ->
-                                PartitionHealth.of(content, node, each) == PartitionHealth.NONE)
+                                PartitionHealth.of(scene, node, each) == PartitionHealth.NONE)
                         .count();
         long troubled = rest.size() - healthy;
         String words = PartitionHealth.rest(troubled, healthy);

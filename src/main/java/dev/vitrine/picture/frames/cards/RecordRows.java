@@ -4,21 +4,22 @@ import dev.vitrine.event.TopicPartition;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.picture.frames.geometry.RecordMeasures;
 import dev.vitrine.picture.frames.geometry.StageGeometry;
+import dev.vitrine.picture.frames.parts.StageLogs;
 import dev.vitrine.picture.logs.LogDrawing;
 import dev.vitrine.picture.logs.OffsetWindow;
 import dev.vitrine.picture.logs.ReplicaRole;
 import dev.vitrine.picture.logs.Signs;
 import dev.vitrine.picture.scene.Replication;
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.scene.ZoomLevel;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.Ink;
 import dev.vitrine.picture.shapes.TextStyle;
 import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.picture.signs.LogLines;
 import dev.vitrine.picture.signs.marks.EmptyDisk;
-import dev.vitrine.picture.signs.marks.RowNotes;
-import dev.vitrine.picture.signs.marks.StageLogs;
+import dev.vitrine.picture.signs.marks.LogMarks;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
@@ -37,22 +38,24 @@ final class RecordRows {
     private static final double SEGMENT_FOOT = 3;
 
     private final DrawingBuilder drawing;
-    private final StageContent content;
+    private final StageScene scene;
     private final RecordMeasures measures;
     private final StageLogs logs;
-    private final RowNotes notes;
+    private final LogMarks notes;
+    private final LogLines lines;
 
-    RecordRows(StageLogs logs, StageGeometry geometry, RowNotes notes) {
+    RecordRows(StageLogs logs, StageGeometry geometry, LogMarks notes) {
         this.drawing = logs.drawing();
-        this.content = logs.content();
-        this.measures = RecordMeasures.of(drawing::width, content, geometry);
+        this.scene = logs.scene();
+        this.measures = RecordMeasures.of(drawing::width, scene, geometry);
         this.logs = logs;
         this.notes = notes;
+        this.lines = geometry.room().of(scene);
     }
 
     /// The middle of the cells, from the top of the row.
     double centre() {
-        return measures.centre() + content.readerRoom().above(content);
+        return measures.centre() + lines.above();
     }
 
     /// @param header the line of the broker's name
@@ -67,8 +70,8 @@ final class RecordRows {
             Signs signs) {
         double x = band.x() + RecordMeasures.PADDING - CardRows.BAND_INSET;
         double width = band.width() - 2 * (RecordMeasures.PADDING - CardRows.BAND_INSET);
-        RoleWord word = RoleWord.of(content, node, partition, on);
-        if (word.isShown(content, partition)) {
+        RoleWord word = RoleWord.of(scene, node, partition, on);
+        if (word.isShown()) {
             signs.add(word.text());
         }
         if (role == ReplicaRole.GONE) {
@@ -84,7 +87,7 @@ final class RecordRows {
         ReplicaView log = partition.log(node.id());
         if (log == null) {
             if (node.faults().wiped()) {
-                EmptyDisk.draw(drawing, new Replication(content, partition), node.id(), box);
+                EmptyDisk.draw(drawing, new Replication(scene, partition), node.id(), box);
             }
             return new Box(x, box.y(), measures.cellWidth(), box.height());
         }
@@ -101,10 +104,10 @@ final class RecordRows {
                             width,
                             header.height()));
         }
-        if (content.rowsOn(node.id()).size() == 1) {
+        if (scene.rowsOn(node.id()).size() == 1) {
             names.add(header);
         }
-        notes.addWithLines(partition, drawn, names);
+        notes.add(partition, drawn, names, lines);
         OffsetWindow window = drawn.track().window();
         long last = Math.clamp(log.logEndOffset() - 1, window.from(), window.to() - 1);
         double right = drawn.track().cell(last).right();
@@ -125,21 +128,20 @@ final class RecordRows {
         Ink ink = node.isUp() ? Ink.TEXT : Ink.DEAD_TEXT;
         boolean isLarge = measures.hasLargeTitle();
         TextStyle style = isLarge ? TextStyle.HEADING : TextStyle.STRONG;
-        RoleWord role = RoleWord.of(content, node, partition, on).sized(isLarge);
-        double room =
-                width - (role.isShown(content, partition) ? ROLE_GAP + role.width(drawing) : 0);
+        RoleWord role = RoleWord.of(scene, node, partition, on).sized(isLarge);
+        double room = width - (role.isShown() ? ROLE_GAP + role.width(drawing) : 0);
         String name =
-                content.options().explains(Term.PARTITION)
+                scene.options().explains(Term.PARTITION)
                         ? drawing.fit(id, room, style)
                         : drawing.fitName(id.topic(), room, style);
         double end = drawing.label(x, y, name, style, ink, on);
-        if (content.isExplored()) {
+        if (scene.isExplored()) {
             Subject.OfReplica row = new Subject.OfReplica(id.topic(), id.partition(), node.id());
             TopicName.add(drawing, row, x, y, end, style);
         }
         // A broker that is down follows nobody, and it may have been the leader.
         boolean hasRole = node.isUp() || partition.leader() == node.id();
-        if (hasRole && role.isShown(content, partition)) {
+        if (hasRole && role.isShown()) {
             role.draw(drawing, end + ROLE_GAP, y, node, id);
         }
     }

@@ -2,7 +2,7 @@ package dev.vitrine.picture.frames.cards;
 
 import dev.vitrine.picture.logs.ReplicaRole;
 import dev.vitrine.picture.scene.PartitionHealth;
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Ink;
 import dev.vitrine.picture.shapes.Palette;
@@ -22,7 +22,7 @@ public record ReplicaShape(String id, Box box, Shape.Look look, Tint tint, Tint 
     /// Solid: leader. Pale: follower. Hatched: out of sync. Crossed: its broker is down, or, in
     /// red, the partition has no leader.
     public static ReplicaShape of(
-            StageContent content,
+            StageScene scene,
             Palette palette,
             NodeView node,
             PartitionView partition,
@@ -35,7 +35,7 @@ public record ReplicaShape(String id, Box box, Shape.Look look, Tint tint, Tint 
             Tint tint = Tint.mix(Ink.DEAD_TEXT, DEAD_SHARE, on);
             return new ReplicaShape(id, box, Shape.Look.LOST, tint, on);
         }
-        if (PartitionHealth.of(content, node, partition) == PartitionHealth.NO_LEADER) {
+        if (PartitionHealth.of(scene, node, partition) == PartitionHealth.NO_LEADER) {
             return new ReplicaShape(id, box, Shape.Look.LOST, Tint.of(Ink.DANGER), on);
         }
         return switch (role) {

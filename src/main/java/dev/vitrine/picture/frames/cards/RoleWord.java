@@ -1,13 +1,13 @@
 package dev.vitrine.picture.frames.cards;
 
-import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.picture.logs.ReplicaRole;
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.Replication;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.DrawnElement;
@@ -16,6 +16,7 @@ import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.shapes.TextStyle;
 import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.picture.signs.rules.RoleRule;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Subject;
@@ -30,14 +31,11 @@ record RoleWord(
         this(term, text, ink, fill, edge, dash, false);
     }
 
-    static RoleWord of(StageContent content, NodeView node, PartitionView partition, Tint on) {
+    static RoleWord of(StageScene scene, NodeView node, PartitionView partition, Tint on) {
         ReplicaRole role = ReplicaRole.of(node, partition);
-        // A node that is down keeps its role until the controller elects another leader.
+        RoleRule rule = new RoleRule(new Replication(scene, partition));
         Term term = partition.leader() == node.id() ? Term.LEADER : Term.FOLLOWER;
-        String word = term == Term.LEADER ? english("leader") : english("follower");
-        // The only replica of a partition has nobody to follow.
-        boolean isAlone = partition.isOffline() && partition.replicas().size() == 1;
-        String text = isAlone ? say("no leader") : say(word);
+        String text = rule.hasWord(node) ? rule.role(node).forms().getFirst() : "";
         Tint accent = Tint.of(Ink.ACCENT);
         Tint card = Tint.of(Ink.CARD_BORDER);
         Shape.Dash solid = Shape.Dash.SOLID;
@@ -65,17 +63,8 @@ record RoleWord(
         return isLarge ? TextStyle.NAME : TextStyle.SMALL_STRONG;
     }
 
-    /// The colours of the cells tell the roles. A focused stage has words for a leader that has
-    /// followers, and for what its chapter refers to.
-    boolean isShown(StageContent content, PartitionView partition) {
-        return content.options().explains(term)
-                && (term == Term.LEADER
-                        ? partition.replicas().size() > 1 || content.chapterWants(Sign.LEADER)
-                        : partition.isOffline()
-                                || content.chapterWants(Sign.FOLLOWER)
-                                || (ink != Ink.DEAD_TEXT
-                                        && content.chapterWants(
-                                                Sign.LEADER, Sign.BARRIER, Sign.ISR)));
+    boolean isShown() {
+        return !text.isEmpty();
     }
 
     double width(DrawingBuilder drawing) {

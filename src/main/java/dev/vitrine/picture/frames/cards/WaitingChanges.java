@@ -3,7 +3,7 @@ package dev.vitrine.picture.frames.cards;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Sign;
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.Ink;
@@ -35,13 +35,13 @@ final class WaitingChanges {
     /// The newest request for a topic, with a barrier between it and the controllers.
     ///
     /// @param room ends at the frame of the controllers
-    static void request(DrawingBuilder drawing, StageContent content, Box room) {
-        Snapshot snapshot = content.snapshot();
+    static void request(DrawingBuilder drawing, StageScene scene, Box room) {
+        Snapshot snapshot = scene.snapshot();
         List<String> topics =
                 snapshot.diagnostics().topicCreation().requested().stream()
                         .filter(topic -> snapshot.topic(topic) == null)
                         .toList();
-        if (topics.isEmpty() || !content.lacksMajority() || room.width() <= WAY) {
+        if (topics.isEmpty() || !scene.lacksMajority() || room.width() <= WAY) {
             return;
         }
         double y = Math.round(room.centreY());

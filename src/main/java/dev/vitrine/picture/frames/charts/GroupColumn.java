@@ -16,7 +16,7 @@ import dev.vitrine.picture.scene.Highlight;
 import dev.vitrine.picture.scene.Membership;
 import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.picture.scene.StageClient;
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.DrawnElement;
@@ -27,7 +27,7 @@ import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.shapes.TextStyle;
 import dev.vitrine.picture.shapes.Tint;
-import dev.vitrine.picture.signs.marks.SignLines;
+import dev.vitrine.picture.signs.marks.LogSlot;
 import dev.vitrine.projection.snapshot.GroupHistory.MemberPast;
 import dev.vitrine.projection.snapshot.GroupProtocol;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
@@ -46,7 +46,7 @@ import java.util.List;
 record GroupColumn(
         DrawingBuilder drawing,
         Palette palette,
-        StageContent content,
+        StageScene scene,
         RecordContents contents,
         String name,
         @Nullable GroupView group,
@@ -78,11 +78,11 @@ record GroupColumn(
         drawing.add(new Shape.Plate(box, RADIUS, Tint.of(Ink.CARD), edge, 1.5, dash));
         Box line = new Box(box.x() + PADDING, box.y(), box.width() - 2 * PADDING, TITLE);
         String title =
-                drawing.fit(say("group %s", content.nameOf(name)), line.width(), TextStyle.HEADING);
+                drawing.fit(say("group %s", scene.nameOf(name)), line.width(), TextStyle.HEADING);
         double end =
                 drawing.label(
                         line.x(), line.centreY(), title, TextStyle.HEADING, ink, Tint.of(Ink.CARD));
-        LastChange change = group == null ? null : LastChange.of(group, content.nowMs());
+        LastChange change = group == null ? null : LastChange.of(group, scene.nowMs());
         boolean showsChange = change != null && change.member() != null && !hasNewcomer();
         drawing.add(
                 element(box, change).with(new SignMeaning(null, List.of(subject()), null, ink)));
@@ -91,12 +91,11 @@ record GroupColumn(
             return;
         }
         generation(new Box(end + GAP, line.y(), line.right() - end - GAP, TITLE), group, ink);
-        Handover handover =
-                showsChange ? Handover.of(change, content.nowMs()) : Handover.now(group);
+        Handover handover = showsChange ? Handover.of(change, scene.nowMs()) : Handover.now(group);
         double top = box.y() + ABOVE - HandoverLanes.CAPTION;
         Box area = new Box(line.x(), top, line.width(), box.bottom() - BELOW - top);
         HandoverLanes lanes =
-                new HandoverLanes(drawing, palette, content, contents, change, handover, ids);
+                new HandoverLanes(drawing, palette, scene, contents, change, handover, ids);
         if (!ids.isEmpty()) {
             lanes.draw(area);
         }
@@ -156,7 +155,7 @@ record GroupColumn(
     }
 
     private List<StageClient> clients() {
-        return StageClient.right(content).stream()
+        return StageClient.right(scene).stream()
                 .filter(client -> client.groupName().equals(name))
                 .toList();
     }
@@ -181,7 +180,7 @@ record GroupColumn(
         }
         for (ClientOutline outline : outlines) {
             Box box = new Box(x, line.y(), pitch - GAP, line.height());
-            outline.draw(drawing, box, Highlight.of(content.snapshot(), null), new ClientPlaces());
+            outline.draw(drawing, box, Highlight.of(scene.snapshot(), null), new ClientPlaces());
             x += pitch;
         }
     }
@@ -192,7 +191,7 @@ record GroupColumn(
         Shape.Dash dash = client.member() == null ? Shape.Dash.DASHED : Shape.Dash.SOLID;
         drawing.add(new Shape.Plate(box, ClientCard.RADIUS, null, Tint.of(Ink.FAINT), 1, dash));
         Subject subject = new Subject.OfClient(client.name());
-        String shown = content.nameOf(client.name());
+        String shown = scene.nameOf(client.name());
         drawing.sign(
                 "client-" + client.name(),
                 shown,
@@ -225,7 +224,7 @@ record GroupColumn(
             return CardBadge.pill(
                     "state-client-" + client.name(), say("not in yet"), true, meaning);
         }
-        for (Reference pin : content.options().references()) {
+        for (Reference pin : scene.options().references()) {
             if (pin.sign() == Sign.PIN && pin.subjects().equals(List.of(subject))) {
                 // The chart has no free place near the card.
                 return CardBadge.pill(
@@ -235,8 +234,10 @@ record GroupColumn(
                         SignMeaning.of(Sign.NOTE, Ink.ACCENT, subject));
             }
         }
-        ClientState state = ClientState.of(client, content, contents);
-        return state == null || state == ClientState.WORKING ? null : state.pill(client.name());
+        ClientState state = ClientState.of(client, scene, contents);
+        return state == null || state == ClientState.WORKING
+                ? null
+                : CardBadge.of(state.note(client.name()));
     }
 
     private void generation(Box room, GroupView known, Ink ink) {
@@ -248,7 +249,7 @@ record GroupColumn(
             drawing.label(
                     room.x(), room.centreY(), protocol, TextStyle.BODY, ink, Tint.of(Ink.CARD));
         }
-        if (content.options().explains(Term.GENERATION) && width <= room.width()) {
+        if (scene.options().explains(Term.GENERATION) && width <= room.width()) {
             Box pill = drawing.pill(room.right() - width / 2, room.centreY(), text, ink, false);
             drawing.sign(
                     "generation-" + name,
@@ -272,7 +273,7 @@ record GroupColumn(
         if (staying.isEmpty()) {
             return List.of(planner);
         }
-        String who = content.nameOf(change.clientOf(staying.getFirst()));
+        String who = scene.nameOf(change.clientOf(staying.getFirst()));
         if (change.group().protocol() != GroupProtocol.CLASSIC) {
             return List.of(
                     say("the broker plans: %s did not have to join again", who),
@@ -307,7 +308,7 @@ record GroupColumn(
             List<TopicPartition> has = handover.of(member, handover.phases() - 1);
             long back = given.stream().filter(has::contains).count();
             if (!given.isEmpty()) {
-                String who = content.nameOf(change.clientOf(member));
+                String who = scene.nameOf(change.clientOf(member));
                 String words =
                         back > 0
                                 ? say("%s gave up %s, and got %s back", who, given.size(), back)
@@ -333,7 +334,7 @@ record GroupColumn(
                 .filter(member -> !member.equals(busy))
                 .findFirst()
                 .ifPresent(member -> {
-                    String who = content.nameOf(change.clientOf(member));
+                    String who = scene.nameOf(change.clientOf(member));
                     boolean reads = !handover.of(member, WAIT).isEmpty();
                     String words =
                             reads ? say("%s read on", who) : say("%s had to stop and wait", who);
@@ -349,13 +350,13 @@ record GroupColumn(
     private void newcomer(Box line, LastChange change, Handover handover) {
         MemberPast member = change.member();
         boolean isWanted =
-                !content.isFocused() || content.options().refersTo(Sign.NEW_MEMBER, subject());
+                !scene.isFocused() || scene.options().refersTo(Sign.NEW_MEMBER, subject());
         if (member != null && change.joined() && isWanted) {
             boolean reads = !handover.of(member.memberId(), WAIT).isEmpty();
             String words =
                     reads
-                            ? say("%s (new) began at once", content.nameOf(change.who()))
-                            : say("%s (new) had to wait", content.nameOf(change.who()));
+                            ? say("%s (new) began at once", scene.nameOf(change.who()))
+                            : say("%s (new) had to wait", scene.nameOf(change.who()));
             write(
                     line,
                     Sign.NEW_MEMBER,
@@ -376,7 +377,7 @@ record GroupColumn(
         drawing.sign(
                 sign.word() + "-" + name,
                 text,
-                SignLines.in(line, line.x(), end - line.x()),
+                LogSlot.in(line, line.x(), end - line.x()),
                 SignMeaning.of(sign, ink, subject()));
     }
 }

@@ -11,8 +11,8 @@ import dev.vitrine.picture.scene.NamedElements;
 import dev.vitrine.picture.scene.Pulsing;
 import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.picture.scene.StageClient;
-import dev.vitrine.picture.scene.StageContent;
 import dev.vitrine.picture.scene.StageOptions;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.scene.TurnControl;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Drawing;
@@ -68,29 +68,25 @@ public final class GroupsSideBySide {
     private final DrawingBuilder drawing;
     private final TextMeasure measure;
     private final DrawingInput input;
-    private final StageContent content;
+    private final StageScene scene;
     private final RecordContents contents;
 
     public GroupsSideBySide(
-            DrawingInput input,
-            StageContent content,
-            RecordContents contents,
-            TextMeasure measure) {
+            DrawingInput input, StageScene scene, RecordContents contents, TextMeasure measure) {
         this.drawing = new DrawingBuilder(measure);
         this.measure = measure;
         this.input = input;
-        this.content = content;
+        this.scene = scene;
         this.contents = contents;
     }
 
     /// Draws those of some groups that the snapshot has.
     public static Drawing of(List<String> names, DrawingInput input, TextMeasure measure) {
         StageOptions options = new StageOptions(true, EnumSet.allOf(Term.class), List.of());
-        StageContent content =
-                new StageContent(input.snapshot(), input.nowMs(), options, List.of());
+        StageScene scene = new StageScene(input.snapshot(), input.nowMs(), options, List.of());
         List<String> known =
                 names.stream().filter(name -> input.snapshot().group(name) != null).toList();
-        return new GroupsSideBySide(input, content, RecordContents.NONE, measure).draw(known);
+        return new GroupsSideBySide(input, scene, RecordContents.NONE, measure).draw(known);
     }
 
     /// The same in words.
@@ -112,7 +108,7 @@ public final class GroupsSideBySide {
 
     /// Draws all groups, with those that the step starts.
     public Drawing draw() {
-        Stream<String> started = StageClient.right(content).stream().map(StageClient::groupName);
+        Stream<String> started = StageClient.right(scene).stream().map(StageClient::groupName);
         return draw(
                 Stream.concat(started, plans().map(ConsumerPlan::group))
                         .filter(name -> !name.isEmpty())
@@ -122,7 +118,7 @@ public final class GroupsSideBySide {
     }
 
     private Stream<ConsumerPlan> plans() {
-        StageOptions options = content.options();
+        StageOptions options = scene.options();
         return Stream.concat(options.actions().stream(), options.turn().stream())
                 .flatMap(action ->
                         action instanceof Action.StartConsumer(var plan)
@@ -133,10 +129,10 @@ public final class GroupsSideBySide {
     /// The partitions that the groups read, or are about to.
     private List<TopicPartition> partitions(List<String> names) {
         Set<TopicPartition> ids = new TreeSet<>();
-        content.groups().stream()
+        scene.groups().stream()
                 .filter(group -> names.contains(group.name()))
                 .forEach(group -> group.past().open().forEach(hold -> ids.add(hold.id())));
-        content.partitions().stream()
+        scene.partitions().stream()
                 .map(PartitionView::id)
                 .filter(id -> plans().anyMatch(plan -> plan.topics().contains(id.topic())))
                 .forEach(ids::add);
@@ -176,8 +172,8 @@ public final class GroupsSideBySide {
         }
         double whole = Math.max(input.height(), top + height + 2);
         List<DrawnElement> elements = drawing.drawing(input.width(), whole).elements();
-        Pulsing.draw(drawing, elements, input, content.pulsingEndMs());
-        Reference lit = content.options().lit();
+        Pulsing.draw(drawing, elements, input, scene.pulsingEndMs());
+        Reference lit = scene.options().lit();
         if (lit != null) {
             NamedElements.of(lit, elements).light(drawing);
         }
@@ -191,9 +187,9 @@ public final class GroupsSideBySide {
     }
 
     private GroupColumn column(String name) {
-        List<TurnControl> controls = TurnControl.of(content.options(), content.snapshot());
+        List<TurnControl> controls = TurnControl.of(scene.options(), scene.snapshot());
         List<ClientOutline> outlines =
-                ClientOutline.of(content, controls, false).stream()
+                ClientOutline.of(scene, controls, false).stream()
                         .filter(outline ->
                                 plans().anyMatch(plan ->
                                         plan.name().equals(outline.client())
@@ -202,10 +198,10 @@ public final class GroupsSideBySide {
         return new GroupColumn(
                 drawing,
                 input.palette(),
-                content,
+                scene,
                 contents,
                 name,
-                content.snapshot().group(name),
+                scene.snapshot().group(name),
                 outlines);
     }
 }

@@ -8,7 +8,7 @@ import dev.vitrine.lesson.Term;
 import dev.vitrine.picture.logs.RecordText;
 import dev.vitrine.picture.scene.ClientColours;
 import dev.vitrine.picture.scene.RecordContents;
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.Ink;
@@ -40,7 +40,7 @@ import java.util.stream.IntStream;
 record HandoverLanes(
         DrawingBuilder drawing,
         Palette palette,
-        StageContent content,
+        StageScene scene,
         RecordContents contents,
         LastChange change,
         Handover handover,
@@ -98,7 +98,7 @@ record HandoverLanes(
         if (!handover.showsChange()) {
             String plain = say("who reads which partition");
             String generation = NumberFormats.grouped(change.group().generation());
-            return content.options().explains(Term.GENERATION)
+            return scene.options().explains(Term.GENERATION)
                     ? List.of(
                             say("the plan of generation %s", generation) + ": " + plain,
                             say("the plan of generation %s", generation),
@@ -120,7 +120,7 @@ record HandoverLanes(
             return List.of(change.group().state().isRebalancing() ? say("now") : say("after"));
         }
         if (phase == 1) {
-            String who = content.nameOf(change.who());
+            String who = scene.nameOf(change.who());
             return change.joined()
                     ? List.of(say("%s joins", who), "+ " + who)
                     : List.of(say("%s leaves", who), "− " + who);
@@ -150,8 +150,8 @@ record HandoverLanes(
 
     /// Whether a member needs time for each record, and the partition has some.
     private boolean hasWork(TopicPartition id, String memberId) {
-        ClientView client = content.snapshot().client(change.clientOf(memberId));
-        PartitionView partition = content.snapshot().partition(id.topic(), id.partition());
+        ClientView client = scene.snapshot().client(change.clientOf(memberId));
+        PartitionView partition = scene.snapshot().partition(id.topic(), id.partition());
         return client != null
                 && partition != null
                 && partition.highWatermark() > 0
@@ -180,7 +180,7 @@ record HandoverLanes(
         boolean isNew = handover.showsChange() && change.isNew(memberId);
         Tint fill = isNew ? Tint.of(colour.text()) : Tint.mix(colour.fill(), PALE, Ink.CARD);
         drawing.add(new Shape.Plate(box, RADIUS, fill, null, 0, Shape.Dash.SOLID));
-        String who = content.nameOf(change.clientOf(memberId));
+        String who = scene.nameOf(change.clientOf(memberId));
         List<String> words = new ArrayList<>(work(id, memberId, from, to));
         words.add(drawing.fit(who, box.width() - AIR, TextStyle.NAME));
         write(box, words, TextStyle.NAME, palette.letterOn(fill), fill);
@@ -194,9 +194,9 @@ record HandoverLanes(
 
     /// What a busy member works on, from the longest text to the shortest; nothing for the others.
     private List<String> work(TopicPartition id, String memberId, int from, int to) {
-        PartitionView partition = content.snapshot().partition(id.topic(), id.partition());
+        PartitionView partition = scene.snapshot().partition(id.topic(), id.partition());
         ReplicaView log = partition == null ? null : partition.log(partition.leader());
-        ClientView client = content.snapshot().client(change.clientOf(memberId));
+        ClientView client = scene.snapshot().client(change.clientOf(memberId));
         if (partition == null || log == null || client == null || !hasWork(id, memberId)) {
             return List.of();
         }
@@ -210,9 +210,9 @@ record HandoverLanes(
             return List.of();
         }
         long offset = Math.min(next, log.highWatermark() - 1);
-        contents.want(partition, log, content.isUp(log.node()), offset, offset + 1);
+        contents.want(partition, log, scene.isUp(log.node()), offset, offset + 1);
         RecordRow row = contents.row(log, offset);
-        String who = content.nameOf(change.clientOf(memberId));
+        String who = scene.nameOf(change.clientOf(memberId));
         if (handover.showsChange() && !handover.isWait(to - 1)) {
             // The bar goes on after the work is done.
             return List.of(say("%s (busy for a while)", who));

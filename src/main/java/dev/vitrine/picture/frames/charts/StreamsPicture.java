@@ -14,8 +14,8 @@ import dev.vitrine.picture.scene.ClientColours;
 import dev.vitrine.picture.scene.NamedElements;
 import dev.vitrine.picture.scene.Pulsing;
 import dev.vitrine.picture.scene.RecordContents;
-import dev.vitrine.picture.scene.StageContent;
 import dev.vitrine.picture.scene.StageOptions;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.scene.TurnControl;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Drawing;
@@ -75,7 +75,7 @@ public final class StreamsPicture {
 
     private final DrawingBuilder drawing;
     private final DrawingInput input;
-    private final StageContent content;
+    private final StageScene scene;
     private final StreamsTopic topics;
     private final Program program;
     private final @Nullable ClientView client;
@@ -87,15 +87,20 @@ public final class StreamsPicture {
     public StreamsPicture(
             Program program,
             DrawingInput input,
-            StageContent content,
+            StageScene scene,
             RecordContents contents,
             TextMeasure measure) {
         this.drawing = new DrawingBuilder(measure);
         this.input = input;
-        this.content = content;
-        this.topics = new StreamsTopic(drawing, input, content, contents);
+        this.scene =
+                scene.withTopicsInARow(
+                        List.of(
+                                program.topic(),
+                                CountingTopology.repartitionTopic(program.application()),
+                                CountingTopology.changelog(program.application())));
+        this.topics = new StreamsTopic(drawing, input, scene, contents);
         this.program = program;
-        this.client = content.snapshot().client(program.name());
+        this.client = scene.snapshot().client(program.name());
         this.subject = new Subject.OfClient(program.name());
     }
 
@@ -137,11 +142,6 @@ public final class StreamsPicture {
     }
 
     public Drawing draw() {
-        content.arrangeAsStreams(
-                List.of(
-                        program.topic(),
-                        CountingTopology.repartitionTopic(program.application()),
-                        CountingTopology.changelog(program.application())));
         double room = input.height() - MARGIN - FOOT;
         double high = Math.floor(Math.clamp(room - ARROW - PROGRAM, TOPIC_MIN, TOPIC_MAX));
         double top = MARGIN + Math.floor(Math.max(0, room - high - ARROW - PROGRAM) / 2);
@@ -157,16 +157,16 @@ public final class StreamsPicture {
             repartition(middle);
             regrouping(part(card, read.x() + 0.65 * wide, middle.x() + 0.4 * wide));
         }
-        if (content.options().explains(Term.STATE_STORE)) {
+        if (scene.options().explains(Term.STATE_STORE)) {
             store(part(card, middle.x() + 0.5 * wide, last.right() - PADDING));
         }
-        if (content.options().explains(Term.CHANGELOG)) {
+        if (scene.options().explains(Term.CHANGELOG)) {
             changelog(last);
         }
         double whole = Math.max(input.height(), card.bottom() + 2);
         List<DrawnElement> elements = drawing.drawing(input.width(), whole).elements();
-        Pulsing.draw(drawing, elements, input, content.pulsingEndMs());
-        Reference lit = content.options().lit();
+        Pulsing.draw(drawing, elements, input, scene.pulsingEndMs());
+        Reference lit = scene.options().lit();
         if (lit != null) {
             NamedElements.of(lit, elements).light(drawing);
         }
@@ -240,7 +240,7 @@ public final class StreamsPicture {
         Tint edge = Tint.of(isRunning() ? Ink.CARD_BORDER : Ink.FAINT);
         drawing.add(new Shape.Plate(box, ClientCard.RADIUS, CARD, edge, 1.5, dash));
         Ink ink = ClientColours.ink(client);
-        String name = content.nameOf(program.name());
+        String name = scene.nameOf(program.name());
         drawing.sign(
                 "client-" + program.name(),
                 name,
@@ -263,7 +263,7 @@ public final class StreamsPicture {
                     drawing.pill(centre, box.y() + 62, state, its, hasCrashed),
                     its);
         }
-        TurnControl.of(content.options(), content.snapshot()).stream()
+        TurnControl.of(scene.options(), scene.snapshot()).stream()
                 .findFirst()
                 .ifPresent(control -> button(control, new Box(x, box.bottom() - 38, room, 28)));
     }

@@ -11,7 +11,7 @@ import dev.vitrine.picture.logs.OffsetWindow;
 import dev.vitrine.picture.logs.ReplicaRole;
 import dev.vitrine.picture.logs.Signs;
 import dev.vitrine.picture.scene.RecordContents;
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.DrawingInput;
@@ -29,7 +29,7 @@ import java.util.List;
 
 /// The card of a topic in the [StreamsPicture]: what it is for, and the leaders' logs.
 record StreamsTopic(
-        DrawingBuilder drawing, DrawingInput input, StageContent content, RecordContents contents) {
+        DrawingBuilder drawing, DrawingInput input, StageScene scene, RecordContents contents) {
     /// Further partitions are left out.
     private static final int ROWS_MAX = 3;
 
@@ -43,7 +43,7 @@ record StreamsTopic(
 
     /// @param purpose what the topic is for, in plain words
     void draw(Box box, String name, String title, String purpose) {
-        TopicView topic = content.snapshot().topic(name);
+        TopicView topic = scene.snapshot().topic(name);
         Shape.Dash dash = topic == null ? Shape.Dash.DASHED : Shape.Dash.SOLID;
         Ink edge = topic == null ? Ink.FAINT : Ink.CARD_BORDER;
         drawing.add(new Shape.Plate(box, ClientCard.RADIUS, CARD, Tint.of(edge), 1, dash));
@@ -87,7 +87,7 @@ record StreamsTopic(
                         Math.floor((cells.width() - before) / columns),
                         Math.max(0, log.logEndOffset() - columns),
                         columns);
-        boolean isUp = content.isUp(log.node());
+        boolean isUp = scene.isUp(log.node());
         contents.want(partition, log, isUp, window.from(), window.to());
         LogRow row =
                 new LogRow(
@@ -95,7 +95,7 @@ record StreamsTopic(
                         isUp ? ReplicaRole.LEADER : ReplicaRole.GONE,
                         log.highWatermark(),
                         LogRow.NEVER,
-                        content.hue(partition.id()),
+                        scene.hue(partition.id()),
                         List.of(),
                         List.of(),
                         contents);

@@ -5,7 +5,7 @@ import static dev.vitrine.text.Texts.say;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.picture.frames.parts.CardNote;
 import dev.vitrine.picture.frames.parts.CardPart;
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.Ink;
 import dev.vitrine.picture.shapes.NumberFormats;
@@ -27,14 +27,14 @@ import java.util.stream.Collectors;
 /// @param ink the producer's colour
 /// @param width of the note
 record AwaitedCopies(
-        DrawingBuilder drawing, StageContent content, ClientView producer, Ink ink, double width) {
+        DrawingBuilder drawing, StageScene scene, ClientView producer, Ink ink, double width) {
     private static final int PARTITIONS_MAX = 6;
 
     List<CardPart> parts() {
         SignMeaning meaning = SignMeaning.of(Sign.ACKS, ink, new Subject.OfClient(producer.name()));
-        TopicView topic = content.snapshot().topic(producer.topic());
+        TopicView topic = scene.snapshot().topic(producer.topic());
         String acks = producer.settings().get("acks");
-        if (!content.options().refersTo(meaning)
+        if (!scene.options().refersTo(meaning)
                 || acks == null
                 || producer.asksForNoAnswer()
                 || topic == null
@@ -67,7 +67,7 @@ record AwaitedCopies(
         return CardPart.Line.of(
                 partition.id().partition() + ": " + text,
                 TextStyle.BODY,
-                Ink.hueText(content.hue(partition.id())));
+                Ink.hueText(scene.hue(partition.id())));
     }
 
     private static List<CardPart> replicas(PartitionView partition, String acks) {

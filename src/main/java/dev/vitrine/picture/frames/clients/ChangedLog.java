@@ -8,7 +8,7 @@ import dev.vitrine.picture.frames.parts.CardNote;
 import dev.vitrine.picture.frames.parts.CardPart;
 import dev.vitrine.picture.scene.ReceivedRecords;
 import dev.vitrine.picture.scene.StageClient;
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.Ink;
 import dev.vitrine.picture.shapes.NumberFormats;
@@ -27,7 +27,7 @@ import java.util.List;
 /// went back, or it gave up. It is shown while a text refers to it, on a stage with one partition.
 ///
 /// @param width of the note
-record ChangedLog(DrawingBuilder drawing, StageContent content, StageClient client, double width) {
+record ChangedLog(DrawingBuilder drawing, StageScene scene, StageClient client, double width) {
     private static final int RECORDS_MAX = 5;
     private static final String EXCEPTION = "LogTruncationException";
 
@@ -38,8 +38,8 @@ record ChangedLog(DrawingBuilder drawing, StageContent content, StageClient clie
         Subject subject = new Subject.OfClient(client.name());
         if (view == null
                 || consumed == null
-                || content.partitions().size() != 1
-                || !content.options().refersTo(Sign.CHANGED_LOG, subject)) {
+                || scene.partitions().size() != 1
+                || !scene.options().refersTo(Sign.CHANGED_LOG, subject)) {
             return List.of();
         }
         boolean gaveUp = view.exception().equals(EXCEPTION);
@@ -56,7 +56,7 @@ record ChangedLog(DrawingBuilder drawing, StageContent content, StageClient clie
 
     private List<CardPart> gaveUp(ClientView view) {
         List<CardPart> lines = new ArrayList<>();
-        if (content.options().explains(Term.AUTO_OFFSET_RESET)) {
+        if (scene.options().explains(Term.AUTO_OFFSET_RESET)) {
             String reset = new ShownConsumer(view.settings()).reset();
             lines.addAll(words(ShownConsumer.RESET + "=" + reset, Ink.TEXT));
         }

@@ -12,8 +12,8 @@ import dev.vitrine.picture.scene.Highlight;
 import dev.vitrine.picture.scene.ReceivedRecords;
 import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.picture.scene.StageClient;
-import dev.vitrine.picture.scene.StageContent;
 import dev.vitrine.picture.scene.StageOptions;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.scene.TurnControl;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawingBuilder;
@@ -59,7 +59,7 @@ public final class ClientColumns {
     private static final double NOTE_AIR = 8;
 
     private final DrawingBuilder drawing;
-    private final StageContent content;
+    private final StageScene scene;
     private final StageOptions options;
     private final Highlight highlight;
     private final List<Subject> pointedOut;
@@ -79,33 +79,33 @@ public final class ClientColumns {
 
     public ClientColumns(
             DrawingBuilder drawing,
-            StageContent content,
+            StageScene scene,
             Highlight highlight,
             List<Subject> pointedOut,
             ReceivedRecords received,
             RecordContents contents) {
         this.drawing = drawing;
-        this.content = content;
-        this.options = content.options();
+        this.scene = scene;
+        this.options = scene.options();
         this.highlight = highlight;
         this.pointedOut = pointedOut;
         this.summary =
                 new ClientSummary(
                         drawing,
-                        content,
+                        scene,
                         received,
                         contents,
-                        TurnControl.of(options, content.snapshot()));
+                        TurnControl.of(options, scene.snapshot()));
     }
 
     /// @return where the cards are
     public ClientPlaces draw(Box producers, Box consumers) {
-        drawProducers(producers);
-        if (content.isNarrow()) {
+        drawProducers(producers, options.showsInternals());
+        if (scene.isNarrow()) {
             drawBand(consumers, false);
         } else {
             Box right = column(consumers);
-            draw(right, consumers(right), false);
+            draw(right, consumers(right), false, options.showsInternals());
         }
         return places;
     }
@@ -124,8 +124,7 @@ public final class ClientColumns {
 
     /// The items side by side, in as many lines as they need.
     private Map<ColumnItem, Box> band(Box band, boolean produces) {
-        List<StageClient> clients =
-                produces ? StageClient.left(content) : StageClient.right(content);
+        List<StageClient> clients = produces ? StageClient.left(scene) : StageClient.right(scene);
         DoubleFunction<List<ColumnItem>> items =
                 width ->
                         produces
@@ -184,7 +183,7 @@ public final class ClientColumns {
             placer.taken().reserve(card.inset(ClientPlaces.EDGE + 1));
             rules.apply(view).forEach(note -> placer.add(note, around(client, card)));
             new TableNote(
-                            new NoteOnCard(drawing, content, view, card.width()),
+                            new NoteOnCard(drawing, scene, view, card.width()),
                             client,
                             summary.contents())
                     .wrongKeys(summary.received())
@@ -200,7 +199,7 @@ public final class ClientColumns {
 
     private List<Place> around(StageClient client, Box card) {
         return ClientPlaces.around(
-                card, client.kind() != StageClient.Kind.CONSUMER && !content.isNarrow());
+                card, client.kind() != StageClient.Kind.CONSUMER && !scene.isNarrow());
     }
 
     private interface CardVisitor {
@@ -209,9 +208,7 @@ public final class ClientColumns {
 
     private void eachCard(CardVisitor visitor) {
         for (StageClient client :
-                Stream.concat(
-                                StageClient.left(content).stream(),
-                                StageClient.right(content).stream())
+                Stream.concat(StageClient.left(scene).stream(), StageClient.right(scene).stream())
                         .toList()) {
             ClientView view = client.view();
             Box card =
@@ -224,12 +221,14 @@ public final class ClientColumns {
         }
     }
 
-    public ClientPlaces drawProducers(Box whole) {
+    /// @param isBrief whether the cards have only the notes that a text refers to, and stay in
+    ///   their column
+    public ClientPlaces drawProducers(Box whole, boolean isBrief) {
         Box left = column(whole);
-        if (content.isNarrow()) {
+        if (scene.isNarrow()) {
             drawBand(whole, true);
         } else {
-            draw(left, producers(left), true);
+            draw(left, producers(left, isBrief), true, isBrief);
         }
         return places;
     }
@@ -240,12 +239,10 @@ public final class ClientColumns {
     }
 
     /// The notes go first, and then details. Results go only for the cards that a step is about.
-    private List<ColumnItem> producers(Box column) {
-        List<StageClient> clients = StageClient.left(content);
+    private List<ColumnItem> producers(Box column, boolean isBrief) {
+        List<StageClient> clients = StageClient.left(scene);
         double width = column.width();
-        for (int notes = options.showsInternals() || content.isGrid() ? 0 : 1;
-                notes >= 0;
-                notes--) {
+        for (int notes = isBrief ? 0 : 1; notes >= 0; notes--) {
             List<ColumnItem> full = producers(clients, ClientDetail.FULL, notes, width);
             if (needed(full) <= column.height() || (full.size() == 1 && notes == 0)) {
                 return full;
@@ -264,16 +261,16 @@ public final class ClientColumns {
         List<ColumnItem> items = new ArrayList<>();
         for (StageClient client : clients) {
             items.add(summary.card(client, detail, notes, width));
-            DatabaseBox.of(drawing, content, client, width).ifPresent(items::add);
+            DatabaseBox.of(drawing, scene, client, width).ifPresent(items::add);
         }
         addOutlines(items, true);
-        items.addAll(LagChart.all(content));
+        items.addAll(LagChart.all(scene));
         return items;
     }
 
     /// Empty groups are left out before running ones lose details.
     private List<ColumnItem> consumers(Box column) {
-        List<StageClient> clients = StageClient.right(content);
+        List<StageClient> clients = StageClient.right(scene);
         List<ClientDetail> details = ClientDetail.allowedBy(options);
         boolean omitsEnded =
                 options.showsInternals() && clients.stream().anyMatch(StageClient::isHere);
@@ -309,7 +306,7 @@ public final class ClientColumns {
         List<ColumnItem> items = new ArrayList<>();
         Map<String, List<StageClient>> groups = new LinkedHashMap<>();
         if (options.showsInternals()) {
-            GroupView.runningFirst(content.groups())
+            GroupView.runningFirst(scene.groups())
                     .forEach(group -> groups.put(group.name(), new ArrayList<>()));
         }
         for (StageClient client : clients) {
@@ -317,16 +314,16 @@ public final class ClientColumns {
                 groups.computeIfAbsent(client.groupName(), _ -> new ArrayList<>()).add(client);
             } else {
                 items.add(summary.card(client, detail.alone(), 0, width));
-                DatabaseBox.of(drawing, content, client, width).ifPresent(items::add);
+                DatabaseBox.of(drawing, scene, client, width).ifPresent(items::add);
             }
         }
         groups.forEach((name, own) -> {
             items.add(frame(name, own, detail, width));
-            own.forEach(client ->
-                    DatabaseBox.of(drawing, content, client, width).ifPresent(items::add));
+            own.forEach(
+                    client -> DatabaseBox.of(drawing, scene, client, width).ifPresent(items::add));
         });
         addOutlines(items, false);
-        items.addAll(ReplicaList.all(drawing, content, width));
+        items.addAll(ReplicaList.all(drawing, scene, width));
         return items;
     }
 
@@ -341,15 +338,15 @@ public final class ClientColumns {
 
     private GroupFrame frame(
             String name, List<StageClient> clients, ClientDetail detail, double width) {
-        GroupView group = content.snapshot().group(name);
+        GroupView group = scene.snapshot().group(name);
         Ink ink =
                 group == null
                         ? ClientColours.ink(clients.getFirst())
                         : ClientColours.of(group).text();
-        GroupHead head = new GroupHead(name, group, ink, content);
+        GroupHead head = new GroupHead(name, group, ink, scene);
         List<ClientCard> cards = new ArrayList<>();
         int perLine =
-                content.isNarrow()
+                scene.isNarrow()
                         ? Math.clamp((int) (width / BAND_CARD_MIN), 1, Math.max(1, clients.size()))
                         : 1;
         if (!detail.countsMembers()) {
@@ -369,9 +366,9 @@ public final class ClientColumns {
 
     /// Adds the places of the clients that the step will start, or says that a column is empty.
     private void addOutlines(List<ColumnItem> items, boolean produces) {
-        items.addAll(ClientOutline.of(content, summary.controls(), produces));
+        items.addAll(ClientOutline.of(scene, summary.controls(), produces));
         if (items.isEmpty() && options.showsInternals()) {
-            items.add(ColumnItem.Empty.of(content, produces));
+            items.add(ColumnItem.Empty.of(scene, produces));
         }
     }
 
@@ -380,15 +377,13 @@ public final class ClientColumns {
                 + GAP_MIN * Math.max(0, items.size() - 1);
     }
 
-    private void draw(Box column, List<ColumnItem> items, boolean produces) {
+    private void draw(Box column, List<ColumnItem> items, boolean produces, boolean isBrief) {
         List<ColumnItem> shown = fitting(items, column.height());
         ColumnPlaces kept =
                 new ColumnPlaces(
                         column,
-                        options.showsInternals() || content.isGrid() || shown.size() < items.size()
-                                ? 0
-                                : OVERHANG,
-                        KeptRooms.of(content, shown, produces, column.height()));
+                        isBrief || shown.size() < items.size() ? 0 : OVERHANG,
+                        KeptRooms.of(scene, shown, produces, column.height()));
         List<ColumnItem> fitted = new ArrayList<>();
         for (ColumnItem item : shown) {
             int index = fitted.size();
@@ -421,7 +416,7 @@ public final class ClientColumns {
                             .toList();
             more(
                     drawing,
-                    content,
+                    scene,
                     produces ? "hidden-producers" : "hidden-consumers",
                     items.size() - shown.size(),
                     hidden,
@@ -439,9 +434,9 @@ public final class ClientColumns {
         Function<ClientDetail, ClientCard> at =
                 detail -> summary.card(card.client(), detail, 0, card.width());
         boolean keepsPartitions =
-                (!content.isFocused()
-                                || content.names(new Subject.OfClient(card.client().name()))
-                                || content.names(new Subject.OfGroup(card.client().groupName())))
+                (!scene.isFocused()
+                                || scene.names(new Subject.OfClient(card.client().name()))
+                                || scene.names(new Subject.OfGroup(card.client().groupName())))
                         && card.state() != ClientState.IDLE
                         && at.apply(ClientDetail.SHORT).height()
                                 > at.apply(ClientDetail.NAME).height()
@@ -469,16 +464,16 @@ public final class ClientColumns {
     /// Counts the clients and groups that have no room. In free play it is a button for their list.
     public static void more(
             DrawingBuilder drawing,
-            StageContent content,
+            StageScene scene,
             String id,
             int count,
             List<StageButton.Hidden> hidden,
             double x,
             double y) {
         String more = "+ " + say("%s more", NumberFormats.grouped(count));
-        Ink ink = content.isExplored() ? Ink.ACCENT : Ink.MUTED;
+        Ink ink = scene.isExplored() ? Ink.ACCENT : Ink.MUTED;
         double end = drawing.label(x, y, more, TextStyle.SMALL, ink, Tint.of(Ink.STAGE));
-        if (content.isExplored()) {
+        if (scene.isExplored()) {
             Box box = new Box(x, y - 8, end - x, 16);
             String tip = say("Choose one of those that have no room");
             drawing.add(

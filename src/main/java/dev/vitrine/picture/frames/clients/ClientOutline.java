@@ -6,7 +6,7 @@ import dev.vitrine.lesson.Action;
 import dev.vitrine.picture.frames.parts.ClientIcon;
 import dev.vitrine.picture.frames.parts.ClientPlaces;
 import dev.vitrine.picture.scene.Highlight;
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.scene.TurnControl;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawingBuilder;
@@ -41,9 +41,9 @@ public record ClientOutline(
 
     /// The outlines of one column, in the order of the actions.
     public static List<ClientOutline> of(
-            StageContent content, List<TurnControl> controls, boolean produces) {
-        List<Action> actions = new ArrayList<>(content.options().actions());
-        actions.addAll(content.options().turn());
+            StageScene scene, List<TurnControl> controls, boolean produces) {
+        List<Action> actions = new ArrayList<>(scene.options().actions());
+        actions.addAll(scene.options().turn());
         Map<String, String> groups = new LinkedHashMap<>();
         for (Action action : actions) {
             if (produces && action instanceof Action.StartProducer(var plan)) {
@@ -54,9 +54,9 @@ public record ClientOutline(
         }
         List<ClientOutline> outlines = new ArrayList<>();
         groups.forEach((client, group) -> {
-            if (content.snapshot().client(client) == null) {
+            if (scene.snapshot().client(client) == null) {
                 List<Subject> about = new ArrayList<>(List.of(new Subject.OfClient(client)));
-                if (!group.isEmpty() && content.snapshot().group(group) == null) {
+                if (!group.isEmpty() && scene.snapshot().group(group) == null) {
                     about.add(new Subject.OfGroup(group));
                 }
                 TurnControl start =
@@ -66,7 +66,7 @@ public record ClientOutline(
                                 .findFirst()
                                 .orElse(null);
                 outlines.add(
-                        new ClientOutline(client, content.nameOf(client), produces, about, start));
+                        new ClientOutline(client, scene.nameOf(client), produces, about, start));
             }
         });
         return outlines;

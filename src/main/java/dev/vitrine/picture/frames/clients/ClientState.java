@@ -6,12 +6,11 @@ import static dev.vitrine.text.Texts.say;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
-import dev.vitrine.picture.frames.parts.CardBadge;
 import dev.vitrine.picture.scene.Membership;
 import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.picture.scene.StageClient;
-import dev.vitrine.picture.scene.StageContent;
 import dev.vitrine.picture.scene.StageOptions;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Ink;
 import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.signs.Note;
@@ -70,22 +69,22 @@ public enum ClientState {
 
     /// @return null for a client that runs and has nothing to tell
     public static @Nullable ClientState of(
-            StageClient client, StageContent content, RecordContents contents) {
+            StageClient client, StageScene scene, RecordContents contents) {
         ClientView view = client.view();
         if (view == null) {
             return null;
         }
-        if (!view.isHere() && !view.inApp() && content.snapshot().usage().mayRun(view.name())) {
+        if (!view.isHere() && !view.inApp() && scene.snapshot().usage().mayRun(view.name())) {
             return NOT_CONNECTED;
         }
         Membership membership = new Membership(client);
         if (!view.isHere() || view.run().wasToldToStop()) {
-            return ended(view, membership, content.options());
+            return ended(view, membership, scene.options());
         }
         if (membership.isThrownOut()) {
             return THROWN_OUT;
         }
-        if (content.snapshot().isPaused(view)) {
+        if (scene.snapshot().isPaused(view)) {
             return PAUSED;
         }
         GroupView group = client.group();
@@ -94,7 +93,7 @@ public enum ClientState {
                 || client.member() == null
                 || group.isShared()
                 || !group.hasConsumers()
-                || content.options().showsInternals()) {
+                || scene.options().showsInternals()) {
             return null;
         }
         if (membership.owned().isEmpty()) {
@@ -105,7 +104,7 @@ public enum ClientState {
             return stops ? PAUSED : null;
         }
         if (new ShownConsumer(view.settings()).takesTime()
-                && client.lags().stream().anyMatch(lag -> hasWork(view, lag, content, contents))) {
+                && client.lags().stream().anyMatch(lag -> hasWork(view, lag, scene, contents))) {
             return BUSY;
         }
         // The word only tells it from other members.
@@ -135,9 +134,9 @@ public enum ClientState {
     }
 
     private static boolean hasWork(
-            ClientView consumer, Lag lag, StageContent content, RecordContents contents) {
+            ClientView consumer, Lag lag, StageScene scene, RecordContents contents) {
         TopicPartition id = lag.id();
-        PartitionView partition = content.snapshot().partition(id.topic(), id.partition());
+        PartitionView partition = scene.snapshot().partition(id.topic(), id.partition());
         ReplicaView log = partition == null ? null : partition.log(partition.leader());
         if (log == null) {
             return false;
@@ -149,11 +148,6 @@ public enum ClientState {
         long done = commitsFirst && position != null ? 0 : lag.committed();
         long next = Math.max(done, position == null ? 0 : position.next());
         return log.afterMarkers(Math.max(next, log.logStartOffset())) < lag.highWatermark();
-    }
-
-    public CardBadge pill(String client) {
-        SignMeaning meaning = SignMeaning.of(Sign.STATE, ink, new Subject.OfClient(client));
-        return CardBadge.pill("state-client-" + client, say(word), isFilled, meaning);
     }
 
     public Note note(String client) {

@@ -9,14 +9,15 @@ import dev.vitrine.picture.frames.parts.CardNote;
 import dev.vitrine.picture.frames.parts.CardPart;
 import dev.vitrine.picture.frames.parts.ClientDetail;
 import dev.vitrine.picture.frames.parts.Countdowns;
+import dev.vitrine.picture.frames.parts.RightsWords;
 import dev.vitrine.picture.scene.BatchSigns;
 import dev.vitrine.picture.scene.ClientColours;
 import dev.vitrine.picture.scene.Pipeline;
 import dev.vitrine.picture.scene.ReceivedRecords;
 import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.picture.scene.StageClient;
-import dev.vitrine.picture.scene.StageContent;
 import dev.vitrine.picture.scene.StageOptions;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.scene.TurnControl;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.Ink;
@@ -24,7 +25,6 @@ import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.shapes.TextStyle;
 import dev.vitrine.picture.shapes.Tint;
 import dev.vitrine.picture.signs.Note;
-import dev.vitrine.picture.signs.marks.RightsWords;
 import dev.vitrine.picture.words.OutsideClientText;
 import dev.vitrine.projection.fold.ClientsFold;
 import dev.vitrine.projection.snapshot.OutsideClient;
@@ -38,7 +38,6 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Makes the card of a client from the snapshot. [ProducerSummary], [ConsumerSummary] and
@@ -47,7 +46,7 @@ import java.util.stream.Stream;
 /// @param controls those of the student's turn
 public record ClientSummary(
         DrawingBuilder drawing,
-        StageContent content,
+        StageScene scene,
         ReceivedRecords received,
         RecordContents contents,
         List<TurnControl> controls) {
@@ -55,16 +54,16 @@ public record ClientSummary(
     private static final double TAG_AIR = 3;
 
     /// On a card of this width no sentence breaks.
-    private static final double ONE_LINE = 600;
+    static final double ONE_LINE = 600;
 
     /// @param records how many of the records that it received the card may list. Above 0 a
     ///   producer has room for its note
     /// @param cardWidth of the whole card
     ClientCard card(StageClient client, ClientDetail detail, int records, double cardWidth) {
-        StageOptions options = content.options();
+        StageOptions options = scene.options();
         ClientView view = client.view();
         double width = ClientCard.inner(cardWidth);
-        ClientState state = ClientState.of(client, content, contents);
+        ClientState state = ClientState.of(client, scene, contents);
         List<String> asides = List.of();
         List<CardPart> parts = new ArrayList<>();
         List<CardPart> extras = new ArrayList<>();
@@ -74,52 +73,51 @@ public record ClientSummary(
         OutsideClient seen = view == null ? null : view.outside();
         if (view != null && seen != null) {
             OutsideClientText text = new OutsideClientText(view, seen);
-            parts.addAll(new OutsideSummary(drawing, content, client, text, width).parts(detail));
+            parts.addAll(new OutsideSummary(drawing, scene, client, text, width).parts(detail));
         }
-        parts.addAll(new RightsWords(drawing, content).onCard(client, detail, width));
+        parts.addAll(new RightsWords(drawing, scene).onCard(client, detail, width));
         Subject subject = new Subject.OfClient(client.name());
         if (!options.showsInternals()
                 && (detail.compareTo(ClientDetail.SHORT) <= 0
                         || options.refersTo(Sign.NAME_TAG, subject))) {
-            List<CardPart> tag = new NameTag(drawing, content, client, width).parts();
+            List<CardPart> tag = new NameTag(drawing, scene, client, width).parts();
             parts.addAll(tag);
             parts.add(new CardPart.Space(tag.isEmpty() ? 0 : TAG_AIR));
         }
         if (client.kind() == StageClient.Kind.CONSUMER) {
-            ConsumerSummary consumer = new ConsumerSummary(content, client, state);
+            ConsumerSummary consumer = new ConsumerSummary(scene, client, state);
             asides = consumer.asides(detail);
             parts.addAll(consumer.parts(drawing, detail, width));
             if (client.isShared() && client.member() != null && options.showsInternals()) {
-                List<String> held = new HeldRecords(content, contents, client).texts();
+                List<String> held = new HeldRecords(scene, contents, client).texts();
                 if (detail == ClientDetail.ROW) {
                     asides = held;
                 } else {
                     parts.add(CardPart.Line.firstThatFits(drawing, held, Ink.TEXT, width));
                 }
             }
-            parts.addAll(new CommitRule(drawing, content, client, width).parts());
-            new Countdowns(content)
+            parts.addAll(new CommitRule(drawing, scene, client, width).parts());
+            new Countdowns(scene)
                     .of(client)
                     .filter(its -> its.isNamed() || detail.compareTo(ClientDetail.SHORT) <= 0)
                     .ifPresent(its -> extras.add(its.part(drawing, width)));
             parts.addAll(aboutTransactionsAndWriting(client, detail, width));
             if (view != null) {
-                parts.addAll(new RouteNotes(drawing, content, view, width).ofConsumer());
+                parts.addAll(new RouteNotes(drawing, scene, view, width).ofConsumer());
             }
             parts.addAll(consumer.notes(drawing, detail, width));
             List<CardPart> table = consumer.table(drawing, contents, received, width);
             parts.addAll(table);
             List<CardPart> order =
-                    new ReadingOrder(drawing, content, contents, client, width).parts(received);
+                    new ReadingOrder(drawing, scene, contents, client, width).parts(received);
             boolean showsOrder =
                     !order.isEmpty()
                             && (options.refersTo(Sign.ORDER, subject)
                                     || (!consumer.isOneOfMany()
-                                            && content.chapterWants(Sign.ORDER)
+                                            && scene.chapterWants(Sign.ORDER)
                                             && CardPart.heightOf(order)
                                                     <= records * CardPart.Line.HEIGHT));
-            List<CardPart> changed =
-                    new ChangedLog(drawing, content, client, width).parts(received);
+            List<CardPart> changed = new ChangedLog(drawing, scene, client, width).parts(received);
             extras.addAll(changed);
             if (changed.isEmpty()) {
                 extras.addAll(
@@ -128,9 +126,9 @@ public record ClientSummary(
                                 : consumer.received(
                                         received,
                                         table.isEmpty()
-                                                        && (!content.isFocused()
-                                                                || content.names(subject)
-                                                                || content.names(
+                                                        && (!scene.isFocused()
+                                                                || scene.names(subject)
+                                                                || scene.names(
                                                                         new Subject.OfGroup(
                                                                                 client
                                                                                         .groupName())))
@@ -138,19 +136,19 @@ public record ClientSummary(
                                                 : 0));
             }
         } else if (client.kind() == StageClient.Kind.PRODUCER && view != null) {
-            ProducerSummary producer = new ProducerSummary(drawing, content, view, width);
-            BatchSigns batches = new BatchSigns(content);
+            ProducerSummary producer = new ProducerSummary(drawing, scene, view, width);
+            BatchSigns batches = new BatchSigns(scene);
             boolean showsBatch = view.isHere() && batches.showsLingering(view, records > 0);
             parts.addAll(producer.parts(detail, showsBatch));
             if (!options.showsInternals()) {
                 Ink ink = ClientColours.ink(client);
-                parts.addAll(new AwaitedCopies(drawing, content, view, ink, width).parts());
+                parts.addAll(new AwaitedCopies(drawing, scene, view, ink, width).parts());
                 if (detail != ClientDetail.LOW) {
-                    parts.addAll(new TransactionWords(drawing, content, view, width).ofProducer());
+                    parts.addAll(new TransactionWords(drawing, scene, view, width).ofProducer());
                 }
                 parts.addAll(
-                        new ProducerMemory(drawing, content, contents, view, ink, width).parts());
-                NoteOnCard note = new NoteOnCard(drawing, content, view, width);
+                        new ProducerMemory(drawing, scene, contents, view, ink, width).parts());
+                NoteOnCard note = new NoteOnCard(drawing, scene, view, width);
                 if (showsBatch) {
                     parts.addAll(new LingeringNote(note, ink).parts());
                 }
@@ -158,19 +156,19 @@ public record ClientSummary(
                     parts.addAll(new BatchCosts(note, ink, producer.rate()).parts());
                 }
                 List<CardPart> asked =
-                        new ArrayList<>(new RouteNotes(drawing, content, view, width).ofProducer());
+                        new ArrayList<>(new RouteNotes(drawing, scene, view, width).ofProducer());
                 asked.addAll(new RemainderNote(note, ink, contents).parts());
                 extras.addAll(
                         !asked.isEmpty()
                                 ? asked
-                                : new ProducerNote(drawing, content, contents, view, ink, width)
+                                : new ProducerNote(drawing, scene, contents, view, ink, width)
                                         .parts(
-                                                (records > 0 && content.chapterWants(Sign.NOTE))
+                                                (records > 0 && scene.chapterWants(Sign.NOTE))
                                                         || options.refersTo(Sign.NOTE, subject)));
             }
         }
         if (view != null) {
-            NoteOnCard note = new NoteOnCard(drawing, content, view, width);
+            NoteOnCard note = new NoteOnCard(drawing, scene, view, width);
             parts.addAll(new LoadNote(note, ClientColours.ink(client)).parts());
             parts.addAll(new QuotaNotes(note, client).parts(detail));
             extras.addAll(0, new InjectedNote(note).parts(detail));
@@ -192,66 +190,59 @@ public record ClientSummary(
                 extras);
     }
 
-    /// For a stage without such cards: those parts of the card that a text refers to.
-    public List<Note> namedNotes(StageClient client) {
-        if (client.view() == null || !content.isFocused()) {
-            return List.of();
-        }
-        ClientCard card = card(client, ClientDetail.FULL, 0, ONE_LINE);
-        List<Note> notes = new ArrayList<>();
-        for (CardPart part :
-                Stream.concat(card.parts().stream(), card.extras().stream()).toList()) {
-            if (part
-                            instanceof
-                            CardNote(
-                                    String id,
-                                    List<CardPart> lines,
-                                    boolean _,
-                                    SignMeaning meaning)
-                    && meaning.sign() != null
-                    && !lines.isEmpty()) {
-                String whole = lines.stream().map(CardPart::text).collect(Collectors.joining(", "));
-                notes.add(
-                        content.marked(
-                                        Note.of(
-                                                id,
-                                                Note.Look.PILL,
-                                                meaning,
-                                                whole,
-                                                lines.getFirst().text()))
-                                .withTip(whole));
-            }
-        }
-        return notes.stream()
-                .filter(note ->
-                        note.isNamed()
-                                || content.implies(Objects.requireNonNull(note.meaning().sign())))
+    /// What the card of a member has below its name, for a frame that shows its partitions as rows.
+    public List<CardPart> parts(StageClient member, double cardWidth) {
+        ClientCard card = card(member, ClientDetail.NAME, 0, cardWidth);
+        List<CardPart> parts = new ArrayList<>(card.parts());
+        parts.addAll(card.extras());
+        DatabaseBox.of(drawing, scene, member, ClientCard.inner(cardWidth))
+                .map(DatabaseBox::onCard)
+                .ifPresent(parts::add);
+        return parts;
+    }
+
+    /// The signs among its parts, each in one line.
+    public List<Note> notes(StageClient member) {
+        ClientCard card = card(member, ClientDetail.SHORT, 0, ONE_LINE);
+        return Stream.of(
+                        card.parts().stream(),
+                        card.extras().stream(),
+                        DatabaseBox.of(drawing, scene, member, ONE_LINE)
+                                .map(DatabaseBox::onCard)
+                                .stream())
+                .flatMap(parts -> parts)
+                .flatMap(part -> part.note().stream())
+                .map(note ->
+                        note.named(
+                                note.isNamed()
+                                        || (note.meaning().sign() != null
+                                                && scene.options().refersTo(note.meaning()))))
                 .toList();
     }
 
     private List<CardPart> aboutTransactionsAndWriting(
             StageClient client, ClientDetail detail, double width) {
         ClientView view = client.view();
-        StageOptions options = content.options();
+        StageOptions options = scene.options();
         List<CardPart> parts = new ArrayList<>();
         if (view == null || options.showsInternals()) {
             return parts;
         }
         Ink ink = ClientColours.ink(client);
         List<Pipeline> own =
-                content.pipelines().stream()
+                scene.pipelines().stream()
                         .filter(each -> each.reader().name().equals(view.name()))
                         .toList();
         boolean hasRoom = detail.compareTo(ClientDetail.SHORT) <= 0;
         if ((own.isEmpty()
                         && hasRoom
-                        && content.chapterWants(
+                        && scene.chapterWants(
                                 Sign.ISOLATION,
                                 Sign.ABORTED,
                                 Sign.LAST_STABLE_OFFSET,
                                 Sign.TRANSACTION))
                 || options.refersTo(Sign.ISOLATION, new Subject.OfClient(view.name()))) {
-            parts.addAll(new TransactionWords(drawing, content, view, width).ofConsumer(ink));
+            parts.addAll(new TransactionWords(drawing, scene, view, width).ofConsumer(ink));
         }
         if (options.isLesson() || hasRoom) {
             own.forEach(each -> parts.addAll(written(each.writer(), ink, width)));
@@ -267,7 +258,7 @@ public record ClientSummary(
                 CardPart.Line.wrapped(
                         drawing, text, TextStyle.STRONG, Ink.TEXT, CardNote.inner(width));
         lines.addAll(
-                new TransactionWords(drawing, content, writer, CardNote.inner(width)).ofProducer());
+                new TransactionWords(drawing, scene, writer, CardNote.inner(width)).ofProducer());
         Subject subject = new Subject.OfClient(writer.name());
         List<CardPart> parts = new ArrayList<>();
         parts.add(
@@ -276,10 +267,10 @@ public record ClientSummary(
                         lines,
                         false,
                         new SignMeaning(null, List.of(subject), null, ink)));
-        if (content.options().refersTo(Sign.NAME_TAG, subject)) {
+        if (scene.options().refersTo(Sign.NAME_TAG, subject)) {
             StageClient client =
                     new StageClient(writer.name(), StageClient.Kind.PRODUCER, writer, null, null);
-            parts.addAll(new NameTag(drawing, content, client, width).parts());
+            parts.addAll(new NameTag(drawing, scene, client, width).parts());
         }
         return parts;
     }
@@ -287,16 +278,16 @@ public record ClientSummary(
     private List<CardBadge> badges(
             StageClient client, @Nullable ClientState state, ClientDetail detail) {
         List<CardBadge> badges = new ArrayList<>();
-        if (state != null && (state != ClientState.WORKING || content.wants(Sign.STATE))) {
-            badges.add(state.pill(client.name()));
+        if (state != null && (state != ClientState.WORKING || scene.wants(Sign.STATE))) {
+            badges.add(CardBadge.of(state.note(client.name())));
         }
-        QuotaNotes.badge(content.snapshot(), client).ifPresent(badges::add);
+        QuotaNotes.badge(scene.snapshot(), client).ifPresent(badges::add);
         boolean hasPill = !badges.isEmpty();
-        new HeldRecords(content, contents, client).pill().ifPresent(badges::add);
-        if (!content.options().showsInternals()) {
+        new HeldRecords(scene, contents, client).note().map(CardBadge::of).ifPresent(badges::add);
+        if (!scene.options().showsInternals()) {
             return badges;
         }
-        StaleBadge stale = StaleBadge.of(content.snapshot(), client.name(), content.nowMs());
+        StaleBadge stale = StaleBadge.of(scene.snapshot(), client.name(), scene.nowMs());
         if (stale != null) {
             badges.add(stale.badge());
         }

@@ -5,7 +5,7 @@ import static dev.vitrine.text.Texts.say;
 import dev.vitrine.picture.frames.parts.ClientPlaces;
 import dev.vitrine.picture.frames.parts.StageButton;
 import dev.vitrine.picture.scene.Highlight;
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.DrawnElement;
@@ -70,11 +70,11 @@ public sealed interface ColumnItem
         /// From the middle to each of the two lines of a button.
         private static final double LINE = 9;
 
-        public static Empty of(StageContent content, boolean produces) {
+        public static Empty of(StageScene scene, boolean produces) {
             String words = say(produces ? "no producer yet" : "no consumer yet");
             StageButton add =
                     produces ? new StageButton.AddProducer() : new StageButton.AddConsumer();
-            return new Empty(words, content.isExplored() ? add : null);
+            return new Empty(words, scene.isExplored() ? add : null);
         }
 
         @Override

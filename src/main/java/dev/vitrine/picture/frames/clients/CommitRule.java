@@ -8,7 +8,7 @@ import dev.vitrine.picture.frames.parts.CardNote;
 import dev.vitrine.picture.frames.parts.CardPart;
 import dev.vitrine.picture.scene.ClientColours;
 import dev.vitrine.picture.scene.StageClient;
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.Ink;
 import dev.vitrine.picture.shapes.SignMeaning;
@@ -19,12 +19,12 @@ import dev.vitrine.workload.ConsumerPlan.Commit;
 import dev.vitrine.workload.ShownConsumer;
 
 import java.util.List;
+import java.util.function.Function;
 
 /// Says on a consumer's card when it commits, while a text refers to that.
 ///
 /// @param width of the note
-record CommitRule(
-        DrawingBuilder drawing, StageContent content, StageClient consumer, double width) {
+record CommitRule(DrawingBuilder drawing, StageScene scene, StageClient consumer, double width) {
     List<CardPart> parts() {
         ClientView view = consumer.view();
         SignMeaning meaning =
@@ -33,27 +33,33 @@ record CommitRule(
                         ClientColours.ink(consumer),
                         new Subject.OfClient(consumer.name()),
                         new Subject.OfGroup(consumer.groupName()));
-        if (view == null || !content.options().refersTo(meaning)) {
+        if (view == null || !scene.options().refersTo(meaning)) {
             return List.of();
         }
-        String words = words(view);
+        String words = words(view, CommitRule::words);
         if (words.isEmpty()) {
             return List.of();
         }
         List<CardPart> lines =
                 CardPart.Line.wrapped(
                         drawing, words, TextStyle.NAME, Ink.TEXT, CardNote.inner(width));
-        return List.of(new CardNote("commit-rule-" + view.name(), lines, false, meaning));
+        return List.of(
+                new CardNote(
+                        "commit-rule-" + view.name(),
+                        lines,
+                        false,
+                        meaning,
+                        words(view, CommitRule::fewWords)));
     }
 
     /// Empty if the rule is not known.
-    private String words(ClientView view) {
+    private static String words(ClientView view, Function<Commit, String> form) {
         if (new ShownConsumer(view.settings()).commitsInTransactions()) {
             return say("Its offset is part of the transaction.");
         }
         for (Commit each : Commit.values()) {
             if (each.text().equals(view.settings().get(ChangeableSetting.COMMIT))) {
-                return content.isGrid() ? fewWords(each) : words(each);
+                return form.apply(each);
             }
         }
         return "";
@@ -68,7 +74,6 @@ record CommitRule(
         };
     }
 
-    /// A member's card in the grid has one short line for it.
     private static String fewWords(Commit commit) {
         return switch (commit) {
             case AUTO -> say("commits automatically");

@@ -10,12 +10,13 @@ import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.picture.frames.parts.CardPart;
 import dev.vitrine.picture.frames.parts.ClientDetail;
+import dev.vitrine.picture.logs.RecordText;
 import dev.vitrine.picture.scene.Membership;
 import dev.vitrine.picture.scene.ReceivedRecords;
 import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.picture.scene.StageClient;
-import dev.vitrine.picture.scene.StageContent;
 import dev.vitrine.picture.scene.StageOptions;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.Ink;
 import dev.vitrine.picture.shapes.TextStyle;
@@ -33,15 +34,18 @@ import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.workload.ConsumerPlan.Commit;
 import dev.vitrine.workload.ReceivedRecord;
 import dev.vitrine.workload.ShownConsumer;
+import dev.vitrine.workload.ledger.GroupPosition;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Says what a consumer reads, and what it has received.
-public record ConsumerSummary(
-        StageContent content, StageClient consumer, @Nullable ClientState state) {
+public record ConsumerSummary(StageScene scene, StageClient consumer, @Nullable ClientState state) {
     /// Above the list of records.
     static final double LIST_AIR = 4;
 
@@ -58,7 +62,7 @@ public record ConsumerSummary(
         if (!read.isEmpty()) {
             // At a high rate the numbers change their width in every frame, and so would a break.
             parts.addAll(
-                    content.options().showsInternals()
+                    scene.options().showsInternals()
                             ? List.of(CardPart.Line.firstThatFits(drawing, read, Ink.MUTED, width))
                             : CardPart.Line.wrapped(
                                     drawing, read.getFirst(), TextStyle.BODY, Ink.MUTED, width));
@@ -75,12 +79,12 @@ public record ConsumerSummary(
     /// Why it began where it did, why it failed, and how it got its place.
     List<CardPart> notes(DrawingBuilder drawing, ClientDetail detail, double width) {
         ClientView view = consumer.view();
-        if (view == null || content.options().showsInternals()) {
+        if (view == null || scene.options().showsInternals()) {
             return List.of();
         }
-        NoteOnCard note = new NoteOnCard(drawing, content, view, width);
+        NoteOnCard note = new NoteOnCard(drawing, scene, view, width);
         List<CardPart> notes = new ArrayList<>(new StartNote(note, consumer).parts(detail));
-        boolean hasRoom = detail == ClientDetail.FULL && !content.isFocused();
+        boolean hasRoom = detail == ClientDetail.FULL && !scene.isFocused();
         notes.addAll(new FailureNote(note, consumer).parts(hasRoom));
         notes.addAll(new ReturnNote(note, consumer).parts());
         return notes;
@@ -92,13 +96,13 @@ public record ConsumerSummary(
         ClientView view = consumer.view();
         return view == null
                 ? List.of()
-                : new TableNote(new NoteOnCard(drawing, content, view, width), consumer, contents)
+                : new TableNote(new NoteOnCard(drawing, scene, view, width), consumer, contents)
                         .parts(source);
     }
 
     /// Whether it lost its place in the group while it ran, and has joined again.
     private boolean isBack() {
-        StageOptions options = content.options();
+        StageOptions options = scene.options();
         return !options.showsInternals()
                 && options.explains(Term.HEARTBEAT)
                 && consumer.isHere()
@@ -128,7 +132,7 @@ public record ConsumerSummary(
 
     /// Its partitions, or why it has none. A member that has stopped keeps them until it has left.
     private List<CardPart> assignment(DrawingBuilder drawing, double width) {
-        StageOptions options = content.options();
+        StageOptions options = scene.options();
         GroupView group = consumer.group();
         if (group == null || !group.hasConsumers()) {
             return List.of();
@@ -164,10 +168,10 @@ public record ConsumerSummary(
         // In lessons a chip means that the member owns the partition.
         if (hasNames
                 && !(group.isShared() && options.isLesson())
-                && (!content.isFocused()
-                        || content.partitions().size() > 1
+                && (!scene.isFocused()
+                        || scene.partitions().size() > 1
                         || group.members().size() > 1)) {
-            parts.addAll(CardPart.Partitions.wrapped(drawing, content, group, shown, width));
+            parts.addAll(CardPart.Partitions.wrapped(drawing, scene, group, shown, width));
         }
         return parts;
     }
@@ -189,12 +193,12 @@ public record ConsumerSummary(
     List<CardPart> received(ReceivedRecords source, int recordsMax) {
         Consumed consumed = consumed();
         boolean hasTopic =
-                consumer.topics().stream().anyMatch(each -> content.snapshot().topic(each) != null);
+                consumer.topics().stream().anyMatch(each -> scene.snapshot().topic(each) != null);
         if (consumed == null
                 || recordsMax == 0
                 || !hasTopic
                 || isOneOfMany()
-                || !DatabaseBox.tables(content, consumer).isEmpty()) {
+                || !DatabaseBox.tables(scene, consumer).isEmpty()) {
             return List.of();
         }
         List<CardPart> lines = new ArrayList<>();
@@ -221,6 +225,54 @@ public record ConsumerSummary(
             lines.addFirst(new CardPart.Space(LIST_AIR));
         }
         return lines;
+    }
+
+    /// The names of the newest records that it received, in one line, the longest form first.
+    public List<String> lastRead(ReceivedRecords source, RecordContents contents) {
+        Consumed consumed = consumed();
+        List<String> names =
+                consumed == null
+                        ? List.of()
+                        : source
+                                .newest(consumer.name(), consumed.consumed(), PART_LINES_MIN)
+                                .stream()
+                                .map(record ->
+                                        record.key().isEmpty()
+                                                ? Objects.toString(record.content(), "")
+                                                : record.key())
+                                .toList();
+        if (names.isEmpty() && consumed != null && consumed.consumed() <= RECEIVED_MAX) {
+            return allRead(contents, consumed.consumed());
+        }
+        return names.contains("")
+                ? List.of()
+                : IntStream.range(0, names.size())
+                        .mapToObj(from ->
+                                say(
+                                        "last read: %s",
+                                        String.join(", ", names.subList(from, names.size()))))
+                        .toList();
+    }
+
+    /// A still picture leaves out the order across partitions, which differs between runs.
+    private List<String> allRead(RecordContents contents, long count) {
+        List<String> names = new ArrayList<>();
+        for (PartitionView partition : scene.partitions()) {
+            GroupPosition position = contents.position(consumer.groupName(), partition.id());
+            ReplicaView log = partition.log(partition.leader());
+            if (position != null && log != null) {
+                position.reads().stream()
+                        .filter(read -> read.consumer().equals(consumer.name()))
+                        .flatMap(read ->
+                                Stream.ofNullable(contents.row(log, read.offset()))
+                                        .filter(row -> Objects.equals(row.id(), read.id())))
+                        .map(RecordText::onCell)
+                        .forEach(names::add);
+            }
+        }
+        return count > 0 && names.size() == count
+                ? List.of(say("got: %s", String.join(", ", names)))
+                : List.of();
     }
 
     /// Where members share partitions, the marks in the logs show who has read what.
@@ -272,19 +324,19 @@ public record ConsumerSummary(
         long read = consumed == null ? 0 : consumed.consumed() - consumed.duplicates();
         String number = grouped(read);
         if (consumer.isShared()) {
-            return read == 0 && content.options().isLesson()
+            return read == 0 && scene.options().isLesson()
                     ? List.of()
                     : List.of(say("has done %s", number));
         }
         GroupView group = consumer.group();
         // In free play, the other records may have gone to earlier members, or were passed over.
-        if (content.options().isLesson() && (group == null || group.members().size() <= 1)) {
+        if (scene.options().isLesson() && (group == null || group.members().size() <= 1)) {
             long stored = stored();
             // Both copies of a record that is stored twice count as one, so "7 of 8" may be all.
             if (consumed != null
                     && read < stored
                     && consumed.consumed() == stored
-                    && !content.options().showsInternals()) {
+                    && !scene.options().showsInternals()) {
                 String again = grouped(consumed.duplicates());
                 return List.of(
                         say("has read %s, and %s again", number, again),
@@ -300,7 +352,7 @@ public record ConsumerSummary(
             }
         }
         String sentence = say("has read %s", number);
-        return content.options().showsInternals() ? List.of(sentence, number) : List.of(sentence);
+        return scene.options().showsInternals() ? List.of(sentence, number) : List.of(sentence);
     }
 
     /// Whether the records that it has not read are done: an earlier member of its group has read
@@ -311,7 +363,7 @@ public record ConsumerSummary(
             return false;
         }
         return !new ShownConsumer(view.settings()).deadLetterTopic().isEmpty()
-                || content.snapshot().clients().stream()
+                || scene.snapshot().clients().stream()
                         .filter(other -> other.group().equals(group.name()))
                         .filter(other -> !other.name().equals(view.name()))
                         .map(ClientView::consumed)
@@ -320,7 +372,7 @@ public record ConsumerSummary(
 
     /// Whether a lesson tells the records that it has fetched from those that it has processed.
     private boolean isAboutWork(ClientView view) {
-        StageOptions options = content.options();
+        StageOptions options = scene.options();
         return options.isLesson()
                 && new ShownConsumer(view.settings()).takesTime()
                 && (options.refersTo(Sign.COMMIT_RULE, new Subject.OfClient(view.name()))
@@ -332,7 +384,7 @@ public record ConsumerSummary(
     /// The records of its topics that consumers can read: those before the high watermarks.
     private long stored() {
         long records = 0;
-        for (TopicView topic : content.snapshot().topics()) {
+        for (TopicView topic : scene.snapshot().topics()) {
             if (consumer.topics().contains(topic.name())) {
                 for (PartitionView partition : topic.partitions()) {
                     ReplicaView log = partition.log(partition.leader());

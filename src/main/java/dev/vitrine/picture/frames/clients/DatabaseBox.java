@@ -5,11 +5,12 @@ import static dev.vitrine.text.Texts.say;
 import dev.vitrine.event.Event;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
+import dev.vitrine.picture.frames.parts.CardNote;
 import dev.vitrine.picture.frames.parts.CardPart;
 import dev.vitrine.picture.frames.parts.ClientPlaces;
 import dev.vitrine.picture.scene.Highlight;
 import dev.vitrine.picture.scene.StageClient;
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.Ink;
@@ -43,16 +44,16 @@ record DatabaseBox(StageClient client, List<CardPart> parts) implements ColumnIt
     static final double USUAL_HEIGHT =
             2 * PADDING + 2 * CardPart.Line.HEIGHT + AIR + 4 * Row.HEIGHT;
 
-    static List<Event.TableChanged> tables(StageContent content, StageClient client) {
-        return content.snapshot().diagnostics().tables().stream()
+    static List<Event.TableChanged> tables(StageScene scene, StageClient client) {
+        return scene.snapshot().diagnostics().tables().stream()
                 .filter(each -> each.client().equals(client.name()))
                 .toList();
     }
 
     /// Empty for a client without tables.
     static Optional<DatabaseBox> of(
-            DrawingBuilder drawing, StageContent content, StageClient client, double width) {
-        List<Event.TableChanged> tables = tables(content, client);
+            DrawingBuilder drawing, StageScene scene, StageClient client, double width) {
+        List<Event.TableChanged> tables = tables(scene, client);
         if (tables.isEmpty()) {
             return Optional.empty();
         }
@@ -62,7 +63,7 @@ record DatabaseBox(StageClient client, List<CardPart> parts) implements ColumnIt
                         List.of(CardPart.Line.of(say("Database"), TextStyle.NAME, Ink.TEXT)));
         for (Event.TableChanged table : tables) {
             String head =
-                    table.uniqueKey() && content.options().explains(Term.KEY)
+                    table.uniqueKey() && scene.options().explains(Term.KEY)
                             ? say("table %s, unique key", table.table())
                             : say("table %s", table.table());
             if (table.outbox()) {
@@ -186,5 +187,13 @@ record DatabaseBox(StageClient client, List<CardPart> parts) implements ColumnIt
             double x = area.x() + INSET;
             new Line(spans).draw(drawing, new Box(x, area.y(), end - x, area.height()), fill);
         }
+    }
+
+    CardPart onCard() {
+        return new CardNote(
+                "database-" + client.name(),
+                parts,
+                false,
+                SignMeaning.of(Sign.DATABASE, Ink.TEXT, new Subject.OfClient(client.name())));
     }
 }

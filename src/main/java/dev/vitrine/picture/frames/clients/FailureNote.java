@@ -6,7 +6,7 @@ import static dev.vitrine.text.Texts.say;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.picture.frames.parts.CardPart;
 import dev.vitrine.picture.scene.ClientColours;
-import dev.vitrine.picture.scene.Readings;
+import dev.vitrine.picture.scene.ReadCells;
 import dev.vitrine.picture.scene.StageClient;
 import dev.vitrine.picture.shapes.Ink;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
@@ -25,7 +25,7 @@ record FailureNote(NoteOnCard note, StageClient consumer) {
 
     private static final Map<String, String> REASONS =
             Map.of(
-                    Readings.PROCESSING_EXCEPTION,
+                    ReadCells.PROCESSING_EXCEPTION,
                     english("could not process a record"),
                     "FencedInstanceIdException",
                     english("a newer program has taken its name"),
@@ -58,14 +58,14 @@ record FailureNote(NoteOnCard note, StageClient consumer) {
         }
         List<Lag> stuck = group.lags().stream().filter(each -> each.lag() != 0).toList();
         List<ClientView> all =
-                note.content().snapshot().clients().stream()
+                note.scene().snapshot().clients().stream()
                         .filter(each -> each.inApp() && each.group().equals(group.name()))
                         .toList();
         if (stuck.size() != 1
                 || all.size() < 2
                 || !all.stream()
                         .allMatch(each ->
-                                Objects.equals(each.exception(), Readings.PROCESSING_EXCEPTION))) {
+                                Objects.equals(each.exception(), ReadCells.PROCESSING_EXCEPTION))) {
             return Optional.empty();
         }
         return Optional.of(

@@ -231,7 +231,7 @@ record GroupFrame(
         double x = box.x() + TEXT_LEFT;
         double height = CardPart.Line.HEIGHT;
         Box line = new Box(x, box.y() + NAME_Y - height / 2, box.right() - PADDING - x, height);
-        String name = head.content().nameOf(head.name());
+        String name = head.scene().nameOf(head.name());
         double room =
                 CardBadge.drawAll(drawing, head.badges(), line, drawing.width(name, style), ground);
         String title = drawing.width(head.title(), style) <= room ? head.title() : name;

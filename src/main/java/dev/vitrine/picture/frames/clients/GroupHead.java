@@ -9,10 +9,11 @@ import dev.vitrine.lesson.Term;
 import dev.vitrine.picture.frames.parts.CardBadge;
 import dev.vitrine.picture.frames.parts.CardPart;
 import dev.vitrine.picture.frames.parts.ClientDetail;
+import dev.vitrine.picture.frames.parts.RightsWords;
 import dev.vitrine.picture.frames.parts.Tooltips;
 import dev.vitrine.picture.scene.Membership;
-import dev.vitrine.picture.scene.StageContent;
 import dev.vitrine.picture.scene.StageOptions;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.DrawnElement;
@@ -20,7 +21,8 @@ import dev.vitrine.picture.shapes.Ink;
 import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.shapes.TextStyle;
 import dev.vitrine.picture.shapes.Tint;
-import dev.vitrine.picture.signs.marks.RightsWords;
+import dev.vitrine.picture.signs.Note;
+import dev.vitrine.picture.signs.rules.GroupRule;
 import dev.vitrine.picture.words.LagText;
 import dev.vitrine.projection.snapshot.GroupProtocol;
 import dev.vitrine.projection.snapshot.GroupState;
@@ -32,14 +34,16 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Says what is explained about a group, for the head and the foot of its frame.
 ///
 /// @param group null while no coordinator knows it
 /// @param ink its colour
-public record GroupHead(String name, @Nullable GroupView group, Ink ink, StageContent content) {
+public record GroupHead(String name, @Nullable GroupView group, Ink ink, StageScene scene) {
     StageOptions options() {
-        return content.options();
+        return scene.options();
     }
 
     /// Whether the whole frame shows a rebalance.
@@ -56,10 +60,7 @@ public record GroupHead(String name, @Nullable GroupView group, Ink ink, StageCo
             return List.of();
         }
         if (showsRebalance()) {
-            Subject subject = new Subject.OfGroup(name);
-            SignMeaning meaning = SignMeaning.of(Sign.STATE, Ink.WARNING_TEXT, subject);
-            return List.of(
-                    CardBadge.pill("state-group-" + name, say("rebalancing"), true, meaning));
+            return rule().flatMap(GroupRule::rebalancing).map(CardBadge::of).stream().toList();
         }
         GroupState state = group.state();
         if (state.isRebalancing()) {
@@ -84,10 +85,10 @@ public record GroupHead(String name, @Nullable GroupView group, Ink ink, StageCo
             boolean hasLine = hasGeneration() || hasLag();
             List<CardPart> lines = new ArrayList<>();
             if (group != null && isWanted(Sign.GENERATION) && options().explains(Term.GENERATION)) {
-                lines.add(pill(Sign.GENERATION, say("generation %s", grouped(group.generation()))));
+                rule().flatMap(GroupRule::generation).map(GroupHead::pill).ifPresent(lines::add);
             } else if (hasLine && detail != ClientDetail.BARE) {
                 lines.add(
-                        content.names(Sign.LAG)
+                        scene.names(Sign.LAG)
                                 ? CardPart.Line.of(explained(), TextStyle.TITLE, ink)
                                 : CardPart.Line.of(explained(), TextStyle.BODY, Ink.MUTED));
             }
@@ -109,41 +110,52 @@ public record GroupHead(String name, @Nullable GroupView group, Ink ink, StageCo
     List<CardPart> foot(DrawingBuilder drawing, double width) {
         List<CardPart> lines = new ArrayList<>();
         if (group == null || !options().showsInternals()) {
-            if (group != null && isWanted(Sign.PROTOCOL)) {
-
-                lines.add(pill(Sign.PROTOCOL, say(group.protocol().message())));
-            }
+            rule().flatMap(GroupRule::protocol).map(GroupHead::pill).ifPresent(lines::add);
             lines.addAll(nobodyReads(drawing, width));
-            lines.addAll(new RightsWords(drawing, content).ofGroup(name, width));
+            lines.addAll(new RightsWords(drawing, scene).ofGroup(name, width));
         }
         return lines;
     }
 
     /// The height of the line that a lesson keeps below the name; 0 if it has none.
-    static double lineHeight(StageContent content) {
-        if (content.willExplain(Term.GENERATION) && content.chapterWants(Sign.GENERATION)) {
+    static double lineHeight(StageScene scene) {
+        if (scene.willExplain(Term.GENERATION) && scene.chapterWants(Sign.GENERATION)) {
             return CardPart.Pill.HEIGHT;
         }
-        return content.willExplain(Term.LAG) && content.chapterWants(Sign.LAG)
+        return scene.willExplain(Term.LAG) && scene.chapterWants(Sign.LAG)
                 ? CardPart.Line.HEIGHT
                 : 0;
     }
 
     private boolean hasGeneration() {
-        return options().explains(Term.GENERATION) && content.chapterWants(Sign.GENERATION);
+        return options().explains(Term.GENERATION) && scene.chapterWants(Sign.GENERATION);
     }
 
     private boolean hasLag() {
-        return options().explains(Term.LAG) && content.chapterWants(Sign.LAG);
+        return options().explains(Term.LAG) && scene.chapterWants(Sign.LAG);
     }
 
     private boolean isWanted(Sign sign) {
         return options().refersTo(sign, new Subject.OfGroup(name));
     }
 
-    private CardPart pill(Sign sign, String words) {
-        SignMeaning meaning = SignMeaning.of(sign, ink, new Subject.OfGroup(name));
-        return new CardPart.Pill(CardBadge.pill(sign.word() + "-" + name, words, false, meaning));
+    private static CardPart pill(Note note) {
+        return new CardPart.Pill(CardBadge.of(note));
+    }
+
+    private Optional<GroupRule> rule() {
+        return Optional.ofNullable(group).map(known -> new GroupRule(scene, known));
+    }
+
+    /// The head and the foot in a few words.
+    public List<Note> notes(DrawingBuilder drawing) {
+        return Stream.concat(
+                        new RightsWords(drawing, scene)
+                                .ofGroup(name, ClientSummary.ONE_LINE).stream()
+                                        .flatMap(part -> part.note().stream())
+                                        .map(scene::marked),
+                        rule().stream().flatMap(rule -> rule.all().stream()))
+                .toList();
     }
 
     /// A pill, and below it the partitions that have no owner.
@@ -154,17 +166,17 @@ public record GroupHead(String name, @Nullable GroupView group, Ink ink, StageCo
         List<TopicPartition> ids = Membership.unowned(group);
         boolean isEmptyGroup = group.members().isEmpty() && isWanted(Sign.NOBODY_READS);
         if ((ids.isEmpty() && !isEmptyGroup)
-                || !content.snapshot().usage().assigners(name).isEmpty()) {
+                || !scene.snapshot().usage().assigners(name).isEmpty()) {
             return List.of();
         }
-        List<Subject> about = new ArrayList<>(List.of(new Subject.OfGroup(name)));
-        ids.forEach(id -> about.add(new Subject.OfPartition(id.topic(), id.partition())));
-        SignMeaning meaning = new SignMeaning(Sign.NOBODY_READS, about, null, Ink.WARNING_TEXT);
-        String words = say("nobody reads");
-        List<CardPart> parts = new ArrayList<>();
-        parts.add(new CardPart.Pill(CardBadge.pill("nobody-reads-" + name, words, false, meaning)));
+        List<CardPart> parts =
+                new ArrayList<>(
+                        List.of(
+                                pill(
+                                        GroupRule.nobodyReads(
+                                                scene, "nobody-reads-" + name, name, ids))));
         if (!ids.isEmpty()) {
-            parts.addAll(CardPart.Partitions.wrapped(drawing, content, group, ids, width));
+            parts.addAll(CardPart.Partitions.wrapped(drawing, scene, group, ids, width));
         }
         return parts;
     }
@@ -174,11 +186,11 @@ public record GroupHead(String name, @Nullable GroupView group, Ink ink, StageCo
                 group != null && group.isShared()
                         ? "share group %s"
                         : isBesideShareGroup() ? "consumer group %s" : "group %s",
-                content.nameOf(name));
+                scene.nameOf(name));
     }
 
     private boolean isBesideShareGroup() {
-        return options().isLesson() && content.groups().stream().anyMatch(GroupView::isShared);
+        return options().isLesson() && scene.groups().stream().anyMatch(GroupView::isShared);
     }
 
     public DrawnElement element(Box frame) {
@@ -206,9 +218,7 @@ public record GroupHead(String name, @Nullable GroupView group, Ink ink, StageCo
         if (group != null && !group.isShared() && hasGeneration()) {
             words.add(say("generation %s", grouped(group.generation())));
         }
-        if (group != null && hasLag() && group.isLagKnown()) {
-            words.add(say("lag %s", LagText.total(group.lags())));
-        }
+        rule().flatMap(GroupRule::lag).ifPresent(lag -> words.add(lag.forms().getFirst()));
         return String.join(" · ", words);
     }
 

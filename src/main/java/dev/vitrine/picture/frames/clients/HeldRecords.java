@@ -4,12 +4,11 @@ import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.lesson.Sign;
-import dev.vitrine.picture.frames.parts.CardBadge;
 import dev.vitrine.picture.logs.RecordText;
 import dev.vitrine.picture.scene.ClientColours;
 import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.picture.scene.StageClient;
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.signs.Note;
 import dev.vitrine.projection.snapshot.ShareSpan;
@@ -25,24 +24,18 @@ import java.util.List;
 import java.util.Optional;
 
 /// Says on the card of a share group's member which records it holds.
-public record HeldRecords(StageContent content, RecordContents contents, StageClient client) {
+public record HeldRecords(StageScene scene, RecordContents contents, StageClient client) {
     /// A record with a longer name is called by its offset.
     private static final int NAME_CHARS_MAX = 8;
 
-    /// For lessons: `holds Ann`.
-    Optional<CardBadge> pill() {
-        return note().map(note ->
-                CardBadge.pill(note.id(), note.forms().getFirst(), true, note.meaning()));
-    }
-
     public Optional<Note> note() {
         List<SharedPartition> held = held();
-        if (held.isEmpty() || content.options().showsInternals()) {
+        if (held.isEmpty() || scene.options().showsInternals()) {
             return Optional.empty();
         }
         TopicPartition id = held.getFirst().id();
         ShareSpan span = held.getFirst().spans().getFirst();
-        if (content.firstOnTheWay(id, client.name(), span.to()) < span.to()) {
+        if (scene.firstOnTheWay(id, client.name(), span.to()) < span.to()) {
             return Optional.empty();
         }
         long count = count(held);
@@ -54,7 +47,7 @@ public record HeldRecords(StageContent content, RecordContents contents, StageCl
                         new Subject.OfClient(client.name()),
                         new Subject.OfGroup(client.groupName()));
         return Optional.of(
-                content.note(
+                scene.note(
                         "holds-" + client.name(),
                         Note.Look.FILLED_PILL,
                         meaning,
@@ -96,7 +89,7 @@ public record HeldRecords(StageContent content, RecordContents contents, StageCl
     }
 
     private String name(TopicPartition id, long offset) {
-        PartitionView partition = content.snapshot().partition(id.topic(), id.partition());
+        PartitionView partition = scene.snapshot().partition(id.topic(), id.partition());
         ReplicaView log = partition == null ? null : partition.log(partition.leader());
         RecordRow row = log == null ? null : contents.row(log, offset);
         String name = row == null ? "" : RecordText.onCell(row);

@@ -17,7 +17,7 @@ import java.util.List;
 record InjectedNote(NoteOnCard note) {
     List<CardPart> parts(ClientDetail detail) {
         Event.ResponseSent answer =
-                note.content()
+                note.scene()
                         .snapshot()
                         .diagnostics()
                         .obstacles()

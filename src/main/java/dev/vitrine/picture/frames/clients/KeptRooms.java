@@ -8,7 +8,7 @@ import dev.vitrine.picture.frames.parts.CardPart;
 import dev.vitrine.picture.frames.parts.ClientDetail;
 import dev.vitrine.picture.scene.Membership;
 import dev.vitrine.picture.scene.Outlook;
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.workload.ConsumerPlan;
 import dev.vitrine.workload.ProducerPlan;
 
@@ -39,7 +39,7 @@ final class KeptRooms {
     private static final double LIST =
             ConsumerSummary.LIST_AIR + ConsumerSummary.RECEIVED_MAX * LINE;
 
-    private final StageContent content;
+    private final StageScene scene;
     private final Outlook outlook;
     private final List<Entry> entries = new ArrayList<>();
 
@@ -62,7 +62,7 @@ final class KeptRooms {
         private double gap = GroupFrame.CARD_GAP;
     }
 
-    private KeptRooms(StageContent content, List<ColumnItem> items) {
+    private KeptRooms(StageScene scene, List<ColumnItem> items) {
         this.nameOnly =
                 items.stream()
                         .flatMap(item ->
@@ -72,14 +72,14 @@ final class KeptRooms {
                         .mapToDouble(card -> ClientCard.heightMin(card.detail()))
                         .max()
                         .orElse(NAME);
-        this.content = content;
-        this.outlook = content.options().showsInternals() ? Outlook.NONE : content.outlook();
+        this.scene = scene;
+        this.outlook = scene.options().showsInternals() ? Outlook.NONE : scene.outlook();
     }
 
     /// The rooms for the items, and for the clients of the fullest step if all of them fit.
     static List<Stack> of(
-            StageContent content, List<ColumnItem> items, boolean produces, double height) {
-        KeptRooms kept = new KeptRooms(content, items);
+            StageScene scene, List<ColumnItem> items, boolean produces, double height) {
+        KeptRooms kept = new KeptRooms(scene, items);
         for (int i = 0; i < items.size(); i++) {
             kept.add(items.get(i), i);
         }
@@ -137,7 +137,7 @@ final class KeptRooms {
     private void addCard(String name, @Nullable PartIndex key, double height) {
         String group =
                 consumer(name)
-                        .filter(_ -> content.willExplain(Term.CONSUMER_GROUP))
+                        .filter(_ -> scene.willExplain(Term.CONSUMER_GROUP))
                         .map(ConsumerPlan::group)
                         .orElse("");
         Entry entry =
@@ -154,7 +154,7 @@ final class KeptRooms {
     }
 
     private void addAbsent(boolean produces, boolean lacksDatabases) {
-        List<String> expected = outlook.clientsAtOnce(produces, content::willShow);
+        List<String> expected = outlook.clientsAtOnce(produces, scene::willShow);
         List<String> present = entries.stream().flatMap(each -> each.clients.stream()).toList();
         expected.stream()
                 .filter(name -> !present.contains(name))
@@ -226,7 +226,7 @@ final class KeptRooms {
     }
 
     private Room head(@Nullable PartIndex key) {
-        return fixed(key, GroupFrame.HEAD + GroupHead.lineHeight(content));
+        return fixed(key, GroupFrame.HEAD + GroupHead.lineHeight(scene));
     }
 
     private Optional<ConsumerPlan> consumer(String name) {
@@ -240,7 +240,7 @@ final class KeptRooms {
                 double does =
                         plan.isTransactional()
                                 ? NOTE + CHIPS
-                                : content.willExplain(Term.ACKS) ? 2 * LINE : 0;
+                                : scene.willExplain(Term.ACKS) ? 2 * LINE : 0;
                 int added = outlook.cards().ofProducer(name);
                 return new Room(
                         key, NAME + CHIPS, does, added, Math.max(3 * LINE, RESERVE - added), 0);
@@ -250,7 +250,7 @@ final class KeptRooms {
                 .map(plan -> {
                     double details =
                             LINE
-                                    + (content.willExplain(Term.PARTITION) && !plan.isShared()
+                                    + (scene.willExplain(Term.PARTITION) && !plan.isShared()
                                             ? CHIPS
                                             : 0)
                                     + (plan.settings().containsKey(Membership.INSTANCE_ID)

@@ -8,7 +8,7 @@ import dev.vitrine.picture.frames.parts.CardPart;
 import dev.vitrine.picture.frames.parts.ClientPlaces;
 import dev.vitrine.picture.scene.ClientColours;
 import dev.vitrine.picture.scene.Highlight;
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.Ink;
@@ -38,12 +38,12 @@ record LagChart(GroupView group, String name) implements ColumnItem {
     /// The seconds that the chart is wide at first.
     private static final int SECONDS_MIN = 15;
 
-    static List<LagChart> all(StageContent content) {
+    static List<LagChart> all(StageScene scene) {
         List<Reference> named =
-                content.outlook().references().stream()
+                scene.outlook().references().stream()
                         .filter(each -> each.sign() == Sign.LAG_CHART)
                         .toList();
-        return content.groups().stream()
+        return scene.groups().stream()
                 .filter(group ->
                         named.stream()
                                 .anyMatch(each ->
@@ -52,7 +52,7 @@ record LagChart(GroupView group, String name) implements ColumnItem {
                                                         .contains(
                                                                 new Subject.OfGroup(group.name()))))
                 .limit(CHARTS_MAX)
-                .map(group -> new LagChart(group, content.nameOf(group.name())))
+                .map(group -> new LagChart(group, scene.nameOf(group.name())))
                 .toList();
     }
 

@@ -90,7 +90,7 @@ record LingeringNote(NoteOnCard note, Ink ink) {
     }
 
     private String leaves(LingeringBatch batch) {
-        return note.content().isStill()
+        return note.scene().isStill()
                 ? say("leaves when full, or after %s", Durations.of(limitMs(batch)))
                 : say("leaves when full, or in %s", running(leftMs(batch)));
     }
@@ -100,7 +100,7 @@ record LingeringNote(NoteOnCard note, Ink ink) {
     }
 
     private long leftMs(LingeringBatch batch) {
-        return Math.clamp(batch.leavesAtMs() - note.content().nowMs(), 0, limitMs(batch));
+        return Math.clamp(batch.leavesAtMs() - note.scene().nowMs(), 0, limitMs(batch));
     }
 
     private static String running(long ms) {
@@ -115,8 +115,7 @@ record LingeringNote(NoteOnCard note, Ink ink) {
                         (batch.bytes() - StoredBatch.HEADER_BYTES) / Math.max(1, batch.records()));
         long free = Math.max(0, (size() - batch.bytes()) / each);
         boolean fitsWhole = batch.records() + free <= fitting;
-        double left =
-                note.content().isStill() ? STILL_LEFT : (double) leftMs(batch) / limitMs(batch);
+        double left = note.scene().isStill() ? STILL_LEFT : (double) leftMs(batch) / limitMs(batch);
         return new Places(
                 fitsWhole ? cells(batch.records()) : List.of(), batch.records(), free, left, ink);
     }
@@ -125,7 +124,7 @@ record LingeringNote(NoteOnCard note, Ink ink) {
     private List<String> cells(int named) {
         List<String> cells = new ArrayList<>();
         // With several partitions the stage does not know which batch has a record.
-        TopicView topic = note.content().snapshot().topic(note.client().topic());
+        TopicView topic = note.scene().snapshot().topic(note.client().topic());
         List<SentRecord> newest =
                 topic != null && topic.partitions().size() == 1
                         ? note.client().delivery().newest()

@@ -23,7 +23,7 @@ record LoadNote(NoteOnCard note, Ink ink) {
         if (!note.isWanted(Sign.LOAD)) {
             return List.of();
         }
-        long all = note.content().left().stream().mapToLong(LoadNote::bytes).sum();
+        long all = note.scene().left().stream().mapToLong(LoadNote::bytes).sum();
         double share = (double) bytes(note.client()) / Math.max(1, all);
         List<CardPart> lines =
                 new ArrayList<>(

@@ -9,8 +9,8 @@ import dev.vitrine.picture.frames.parts.CardPart;
 import dev.vitrine.picture.scene.ClientColours;
 import dev.vitrine.picture.scene.Membership;
 import dev.vitrine.picture.scene.StageClient;
-import dev.vitrine.picture.scene.StageContent;
 import dev.vitrine.picture.scene.StageOptions;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.Ink;
 import dev.vitrine.picture.shapes.SignMeaning;
@@ -28,11 +28,11 @@ import java.util.List;
 /// `transactional.id` with its producer epoch.
 ///
 /// @param width of the tag
-record NameTag(DrawingBuilder drawing, StageContent content, StageClient client, double width) {
+record NameTag(DrawingBuilder drawing, StageScene scene, StageClient client, double width) {
     /// The tag, if the client has one.
     List<CardPart> parts() {
         ClientView view = client.view();
-        StageOptions options = content.options();
+        StageOptions options = scene.options();
         if (view == null) {
             return List.of();
         }
@@ -48,7 +48,7 @@ record NameTag(DrawingBuilder drawing, StageContent content, StageClient client,
 
     private List<CardPart> ofStaticMember(String instance) {
         List<CardPart> lines = setting(Membership.INSTANCE_ID, instance);
-        if (content.options().refersTo(Sign.NAME_TAG, new Subject.OfClient(client.name()))) {
+        if (scene.options().refersTo(Sign.NAME_TAG, new Subject.OfClient(client.name()))) {
             lines.addFirst(
                     CardPart.Line.of(
                             say("fixed name"), TextStyle.STRONG, ClientColours.ink(client)));
@@ -64,13 +64,13 @@ record NameTag(DrawingBuilder drawing, StageContent content, StageClient client,
     private List<CardPart> ofProducer(ClientView view, String id) {
         List<CardPart> lines = setting(ProducerConfig.TRANSACTIONAL_ID_CONFIG, id);
         List<Integer> epochs =
-                content.left().stream()
+                scene.left().stream()
                         .filter(each -> transactionalId(each).equals(id))
                         .map(each -> each.run().producerEpoch())
                         .toList();
         int epoch = view.run().producerEpoch();
         if (epoch != ClientRun.UNKNOWN
-                && (epochs.size() > 1 || content.options().explains(Term.FENCED_PRODUCER))) {
+                && (epochs.size() > 1 || scene.options().explains(Term.FENCED_PRODUCER))) {
             String words = say("producer epoch %s", epoch);
             lines.add(CardPart.Line.of(words, TextStyle.STRONG, Ink.TEXT));
         }

@@ -3,7 +3,7 @@ package dev.vitrine.picture.frames.clients;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.picture.frames.parts.CardNote;
 import dev.vitrine.picture.frames.parts.CardPart;
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.Ink;
 import dev.vitrine.picture.shapes.SignMeaning;
@@ -16,10 +16,10 @@ import java.util.List;
 /// The means to write a [CardNote] on the card of one client.
 ///
 /// @param width of the note
-record NoteOnCard(DrawingBuilder drawing, StageContent content, ClientView client, double width) {
-    /// Whether a text of the step refers to this sign of the client, or the step implies it.
+record NoteOnCard(DrawingBuilder drawing, StageScene scene, ClientView client, double width) {
+    /// Whether a text of the step refers to this sign of the client.
     boolean isWanted(Sign sign) {
-        return content.options().refersTo(sign, subject()) || content.implies(sign);
+        return scene.options().refersTo(sign, subject());
     }
 
     /// As many lines as the text needs.

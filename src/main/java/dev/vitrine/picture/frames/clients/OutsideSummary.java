@@ -6,7 +6,7 @@ import static dev.vitrine.text.Texts.say;
 import dev.vitrine.picture.frames.parts.CardPart;
 import dev.vitrine.picture.frames.parts.ClientDetail;
 import dev.vitrine.picture.scene.StageClient;
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.Ink;
 import dev.vitrine.picture.shapes.TextStyle;
@@ -21,7 +21,7 @@ import java.util.List;
 /// @param width of the lines
 record OutsideSummary(
         DrawingBuilder drawing,
-        StageContent content,
+        StageScene scene,
         StageClient client,
         OutsideClientText text,
         double width) {
@@ -53,7 +53,7 @@ record OutsideSummary(
         }
         boolean isKnown = text.hasWritten() || !seen.transactionalId().isEmpty();
         if (writes && isKnown && detail == ClientDetail.FULL) {
-            parts.addAll(lines(text.transaction(content.snapshot())));
+            parts.addAll(lines(text.transaction(scene.snapshot())));
         }
         return parts;
     }

@@ -10,7 +10,7 @@ import dev.vitrine.picture.frames.parts.CardPart;
 import dev.vitrine.picture.frames.parts.RecordStrip;
 import dev.vitrine.picture.logs.RecordText;
 import dev.vitrine.picture.scene.RecordContents;
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.Ink;
@@ -41,7 +41,7 @@ import java.util.Map;
 /// @param width of the notes
 record ProducerMemory(
         DrawingBuilder drawing,
-        StageContent content,
+        StageScene scene,
         RecordContents contents,
         ClientView producer,
         Ink ink,
@@ -68,7 +68,7 @@ record ProducerMemory(
     }
 
     private boolean isWanted(Sign sign) {
-        return content.options().refersTo(sign, new Subject.OfClient(producer.name()));
+        return scene.options().refersTo(sign, new Subject.OfClient(producer.name()));
     }
 
     private long requests() {
@@ -108,7 +108,7 @@ record ProducerMemory(
     /// The records after the last one in the log, if that is its own and the topic has no other
     /// log.
     private List<SentRecord> afterTheLog() {
-        TopicView topic = content.snapshot().topic(producer.topic());
+        TopicView topic = scene.snapshot().topic(producer.topic());
         if (topic == null || topic.partitions().size() != 1) {
             return List.of();
         }

@@ -9,8 +9,8 @@ import dev.vitrine.picture.frames.parts.CardNote;
 import dev.vitrine.picture.frames.parts.CardPart;
 import dev.vitrine.picture.scene.PartitionPicks;
 import dev.vitrine.picture.scene.RecordContents;
-import dev.vitrine.picture.scene.StageContent;
 import dev.vitrine.picture.scene.StageOptions;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.Ink;
 import dev.vitrine.picture.shapes.SignMeaning;
@@ -35,7 +35,7 @@ import java.util.stream.IntStream;
 /// @param width of the note
 record ProducerNote(
         DrawingBuilder drawing,
-        StageContent content,
+        StageScene scene,
         RecordContents contents,
         ClientView producer,
         Ink ink,
@@ -55,19 +55,19 @@ record ProducerNote(
     ///
     /// @param hasRoom whether the card has room for more than a warning
     List<CardPart> parts(boolean hasRoom) {
-        TopicView topic = content.snapshot().topic(producer.topic());
-        StageOptions options = content.options();
+        TopicView topic = scene.snapshot().topic(producer.topic());
+        StageOptions options = scene.options();
         if (topic == null || !producer.isHere()) {
             return List.of();
         }
         boolean hasOne = topic.partitions().size() == 1;
-        ClientMetadata metadata = content.snapshot().metadataOf(producer.name());
-        if (metadata != null && options.explains(Term.METADATA) && content.brokers().size() > 1) {
+        ClientMetadata metadata = scene.snapshot().metadataOf(producer.name());
+        if (metadata != null && options.explains(Term.METADATA) && scene.brokers().size() > 1) {
             for (ClientMetadata.Leader leader : metadata.leaders()) {
                 boolean isOutdated =
                         metadata.stale().stream().anyMatch(each -> leader.id().equals(each.id()));
                 if (leader.node() >= 0
-                        && ((isOutdated && content.chapterWants(Sign.NOTE, Sign.METADATA))
+                        && ((isOutdated && scene.chapterWants(Sign.NOTE, Sign.METADATA))
                                 || (hasOne && hasRoom))) {
                     return belief(leader, hasOne, isOutdated);
                 }
@@ -101,7 +101,7 @@ record ProducerNote(
             return ignoresKeys(stored) ? List.of() : keys(stored);
         }
         boolean isSubject =
-                content.options().refersTo(Sign.NOTE, new Subject.OfClient(producer.name()));
+                scene.options().refersTo(Sign.NOTE, new Subject.OfClient(producer.name()));
         return isSubject && picks.recordBytes() > 0
                 ? gauges(picks, stored)
                 : stretches(stored, isSubject);
@@ -127,8 +127,7 @@ record ProducerNote(
         List<PartitionGauge> gauges =
                 picks.all().stream()
                         .map(it ->
-                                new PartitionGauge(
-                                        it.id(), content.hue(it.id()), it.bytes(), limit))
+                                new PartitionGauge(it.id(), scene.hue(it.id()), it.bytes(), limit))
                         .toList();
         // The number and its unit stay on one line.
         String amount = PartitionPicks.kilobytes(limit).replace(' ', '\u00a0');
@@ -228,7 +227,7 @@ record ProducerNote(
                 List.of(
                         new CardPart.Span(what, TextStyle.BODY, Ink.TEXT),
                         new CardPart.Span(ARROW, TextStyle.BODY, Ink.MUTED),
-                        new CardPart.Span(name, TextStyle.STRONG, Ink.hueText(content.hue(id)))));
+                        new CardPart.Span(name, TextStyle.STRONG, Ink.hueText(scene.hue(id)))));
     }
 
     private List<CardPart> heading(String words) {

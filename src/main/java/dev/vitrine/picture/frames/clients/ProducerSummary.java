@@ -13,8 +13,8 @@ import dev.vitrine.picture.scene.ClientColours;
 import dev.vitrine.picture.scene.Durations;
 import dev.vitrine.picture.scene.RecordNoun;
 import dev.vitrine.picture.scene.StageClient;
-import dev.vitrine.picture.scene.StageContent;
 import dev.vitrine.picture.scene.StageOptions;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.Ink;
 import dev.vitrine.picture.shapes.TextStyle;
@@ -34,7 +34,7 @@ import java.util.Optional;
 ///
 /// @param width of the lines
 record ProducerSummary(
-        DrawingBuilder drawing, StageContent content, ClientView producer, double width) {
+        DrawingBuilder drawing, StageScene scene, ClientView producer, double width) {
     private static final double AIR = 5;
 
     /// About how long a record and its answer travel on the screen.
@@ -42,7 +42,7 @@ record ProducerSummary(
 
     /// @param showsBatch whether a note shows the records that linger
     List<CardPart> parts(ClientDetail detail, boolean showsBatch) {
-        StageOptions options = content.options();
+        StageOptions options = scene.options();
         Produced results = Objects.requireNonNullElse(producer.produced(), Produced.NOTHING);
         List<CardPart> parts = new ArrayList<>();
         if (!options.showsInternals()) {
@@ -68,18 +68,18 @@ record ProducerSummary(
     }
 
     private List<CardPart> batchSettings(ClientDetail detail) {
-        BatchSigns signs = new BatchSigns(content);
+        BatchSigns signs = new BatchSigns(scene);
         boolean hasRoom = detail == ClientDetail.FULL || signs.areTheSubject();
         if (!producer.inApp() || !producer.isHere() || !hasRoom || !signs.showsSettings()) {
             return List.of();
         }
         List<String> texts = new BatchSettings(producer.settings()).texts();
-        if (content.options().showsInternals()) {
+        if (scene.options().showsInternals()) {
             return texts.stream()
                     .<CardPart>map(each -> CardPart.Line.of(each, TextStyle.SMALL, Ink.MUTED))
                     .toList();
         }
-        NoteOnCard note = new NoteOnCard(drawing, content, producer, width);
+        NoteOnCard note = new NoteOnCard(drawing, scene, producer, width);
         Ink ink = ClientColours.ink(StageClient.producer(producer));
         // A line breaks only between two settings.
         String all = String.join(", ", texts);
@@ -99,11 +99,11 @@ record ProducerSummary(
     /// Whether all producers have `acks=all`, so that idempotence is what tells them apart.
     private boolean isNumberingTheSubject() {
         List<ClientView> all =
-                content.snapshot().clients().stream()
+                scene.snapshot().clients().stream()
                         .filter(each -> each.settings().containsKey("acks"))
                         .toList();
-        return content.options().explains(Term.IDEMPOTENCE)
-                && content.chapterWants(Sign.BATCH, Sign.TWICE, Sign.SENT_AGAIN, Sign.OVERTAKEN)
+        return scene.options().explains(Term.IDEMPOTENCE)
+                && scene.chapterWants(Sign.BATCH, Sign.TWICE, Sign.SENT_AGAIN, Sign.OVERTAKEN)
                 && producer.inApp()
                 && all.stream().allMatch(each -> "all".equals(each.settings().get("acks")))
                 && all.stream().map(ProducerSummary::isIdempotent).distinct().count() > 1;
@@ -122,7 +122,7 @@ record ProducerSummary(
     /// The tag takes the place of the line on acks, which are always `all` in a transaction.
     private boolean hasNameTag() {
         return producer.settings().containsKey(ProducerConfig.TRANSACTIONAL_ID_CONFIG)
-                && content.options().explains(Term.TRANSACTION);
+                && scene.options().explains(Term.TRANSACTION);
     }
 
     private List<CardPart> inWords(Produced results, boolean showsBatch) {
@@ -142,11 +142,11 @@ record ProducerSummary(
         parts.addAll(lines(known, TextStyle.BODY, producer.isHere() ? Ink.TEXT : Ink.MUTED));
         // By default a record lingers for a few milliseconds, and the words would only blink.
         boolean isOfNote =
-                content.options().explains(Term.BATCH)
+                scene.options().explains(Term.BATCH)
                         || producer.settings().containsKey(BatchSettings.LINGER);
         if (lingering > 0 && !showsBatch && isOfNote) {
             String words =
-                    content.options().explains(Term.BATCH)
+                    scene.options().explains(Term.BATCH)
                             ? say("%s still in its batch", grouped(lingering))
                             : say("%s about to leave", grouped(lingering));
             parts.addAll(lines(words, TextStyle.STRONG, Ink.TEXT));
@@ -167,7 +167,7 @@ record ProducerSummary(
 
     /// A producer with a rate always waits for some answers. A line for them would blink.
     private double usuallyOnTheirWay() {
-        return content.isStill() ? 0 : Math.ceil(rate() * ON_THEIR_WAY_S);
+        return scene.isStill() ? 0 : Math.ceil(rate() * ON_THEIR_WAY_S);
     }
 
     private String pending(String count) {
@@ -175,7 +175,7 @@ record ProducerSummary(
             return say("%s refused, trying again", count);
         }
         boolean isThrottled =
-                !content.snapshot()
+                !scene.snapshot()
                         .throttling()
                         .pauses(producer.name(), QuotaKey.PRODUCER_BYTE_RATE)
                         .isEmpty();
@@ -223,17 +223,17 @@ record ProducerSummary(
         return CardPart.Line.wrapped(drawing, text, style, ink, width);
     }
 
-    /// Which answers it waits for, where the step speaks of that or not all producers wait for all.
-    /// Otherwise how much it sends.
+    /// Which answers it waits for, where the chapter is about that or not all producers wait for
+    /// all. Otherwise how much it sends.
     private Optional<String> does(StageOptions options) {
         String acks = producer.settings().getOrDefault("acks", "");
         boolean isUsual =
-                content.left().stream().allMatch(each -> "all".equals(each.settings().get("acks")));
+                scene.left().stream().allMatch(each -> "all".equals(each.settings().get("acks")));
         if (options.explains(Term.ACKS)
                 && !acks.isEmpty()
                 && (!isUsual
-                        || ((content.wantsSetting("acks") || content.outlook().speaksOfAcks())
-                                && !new BatchSigns(content).areTheSubject()))) {
+                        || ((!scene.isFocused() || scene.outlook().isAboutAcks())
+                                && !new BatchSigns(scene).areTheSubject()))) {
             return Optional.of(
                     say(
                             switch (acks) {
@@ -247,7 +247,7 @@ record ProducerSummary(
         }
         String number = rateNumber();
         if (number.isEmpty()) {
-            return content.isFocused()
+            return scene.isFocused()
                     ? Optional.empty()
                     : Optional.of(say("sends %s", RecordNoun.of(producer.topic(), 2)));
         }

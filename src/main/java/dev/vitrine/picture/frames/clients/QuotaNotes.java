@@ -46,7 +46,7 @@ public record QuotaNotes(NoteOnCard note, StageClient client) {
     }
 
     List<CardPart> parts(ClientDetail detail) {
-        Throttling all = note.content().snapshot().throttling();
+        Throttling all = note.scene().snapshot().throttling();
         List<CardPart> parts = new ArrayList<>();
         boolean hasRoom =
                 detail == ClientDetail.FULL
@@ -70,7 +70,7 @@ public record QuotaNotes(NoteOnCard note, StageClient client) {
                             Sign.QUOTA,
                             ink,
                             say(
-                                    note.content().options().explains(Term.QUOTA)
+                                    note.scene().options().explains(Term.QUOTA)
                                             ? "no quota"
                                             : "no limit"))
                     : List.of();

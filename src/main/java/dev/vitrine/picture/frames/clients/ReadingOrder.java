@@ -11,8 +11,8 @@ import dev.vitrine.picture.scene.ClientColours;
 import dev.vitrine.picture.scene.ReceivedRecords;
 import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.picture.scene.StageClient;
-import dev.vitrine.picture.scene.StageContent;
 import dev.vitrine.picture.scene.StageOptions;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.Ink;
 import dev.vitrine.picture.shapes.SignMeaning;
@@ -36,7 +36,7 @@ import java.util.Objects;
 /// @param width of the note
 record ReadingOrder(
         DrawingBuilder drawing,
-        StageContent content,
+        StageScene scene,
         RecordContents contents,
         StageClient consumer,
         double width) {
@@ -50,7 +50,7 @@ record ReadingOrder(
     List<CardPart> parts(ReceivedRecords source) {
         ClientView view = consumer.view();
         Consumed consumed = view == null ? null : view.consumed();
-        StageOptions options = content.options();
+        StageOptions options = scene.options();
         if (consumed == null
                 || !consumer.isHere()
                 || consumed.consumed() > RECORDS_MAX
@@ -81,7 +81,7 @@ record ReadingOrder(
     /// The records of the only producer that writes what the consumer reads.
     private List<RecordFate> sent() {
         List<ClientView> producers =
-                content.left().stream()
+                scene.left().stream()
                         .filter(each -> consumer.topics().contains(each.topic()))
                         .toList();
         Produced results = producers.size() == 1 ? producers.getFirst().produced() : null;
@@ -132,7 +132,7 @@ record ReadingOrder(
                     new OrderColumns.Entry(
                             key,
                             same.size() == 1 ? "" : " " + (same.indexOf(fate) + 1),
-                            content.hue(new TopicPartition(fate.topic(), fate.partition())),
+                            scene.hue(new TopicPartition(fate.topic(), fate.partition())),
                             shown.indexOf(fate)));
         }
         boolean isKept = keepsKeysInOrder(read);

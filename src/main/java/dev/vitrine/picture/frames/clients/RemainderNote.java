@@ -28,7 +28,7 @@ record RemainderNote(NoteOnCard note, Ink ink, RecordContents contents) {
     private static final int KEYS_MAX = 6;
 
     List<CardPart> parts() {
-        TopicView topic = note.content().snapshot().topic(note.client().topic());
+        TopicView topic = note.scene().snapshot().topic(note.client().topic());
         if (!note.isWanted(Sign.REMAINDER)
                 || topic == null
                 || topic.partitions().isEmpty()
@@ -40,7 +40,7 @@ record RemainderNote(NoteOnCard note, Ink ink, RecordContents contents) {
         lines.addAll(note.words(say("hash of the key ÷ %s", count), TextStyle.STRONG, Ink.TEXT));
         lines.addAll(note.words(say("remainder → partition"), TextStyle.BODY, Ink.TEXT));
         Map<String, Integer> firstPartitions = new LinkedHashMap<>();
-        new KeyedRecords(note.content(), contents)
+        new KeyedRecords(note.scene(), contents)
                 .of(note.client().name())
                 .forEach(fate ->
                         firstPartitions.putIfAbsent(
@@ -73,7 +73,7 @@ record RemainderNote(NoteOnCard note, Ink ink, RecordContents contents) {
                         all.stream()
                                 .filter(each -> each.age().createdAtMs() <= firstAppendMs)
                                 .count();
-        return new KeyedRecords(note.content(), contents)
+        return new KeyedRecords(note.scene(), contents)
                 .of(note.client().name()).stream()
                         .allMatch(fate ->
                                 IntStream.rangeClosed(Math.max(1, atFirst), all.size())
@@ -121,7 +121,7 @@ record RemainderNote(NoteOnCard note, Ink ink, RecordContents contents) {
                 new CardPart.Span(
                         "→ " + row.id.partition(),
                         TextStyle.STRONG,
-                        Ink.hueText(note.content().hue(row.id))));
+                        Ink.hueText(note.scene().hue(row.id))));
         if (!hasNumber && row.former != row.id.partition()) {
             spans.add(
                     new CardPart.Span(

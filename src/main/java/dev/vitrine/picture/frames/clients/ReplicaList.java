@@ -9,8 +9,8 @@ import dev.vitrine.picture.frames.parts.CardPart;
 import dev.vitrine.picture.frames.parts.ClientPlaces;
 import dev.vitrine.picture.scene.Highlight;
 import dev.vitrine.picture.scene.Replication;
-import dev.vitrine.picture.scene.StageContent;
 import dev.vitrine.picture.scene.StageOptions;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.Ink;
@@ -39,10 +39,10 @@ public record ReplicaList(TopicPartition id, Ink ink, List<CardPart> parts) impl
 
     /// The partitions with a list: those whose list a text refers to, and in a lesson those that
     /// are being moved.
-    public static List<PartitionView> shown(StageContent content) {
-        StageOptions options = content.options();
+    public static List<PartitionView> shown(StageScene scene) {
+        StageOptions options = scene.options();
         boolean showsMoves = options.isLesson() && options.explains(Term.REASSIGNMENT);
-        return content.partitions().stream()
+        return scene.partitions().stream()
                 .filter(each ->
                         options.refersTo(Sign.REPLICA_LIST, subject(each.id()))
                                 || (showsMoves && isMoving(each)))
@@ -50,21 +50,21 @@ public record ReplicaList(TopicPartition id, Ink ink, List<CardPart> parts) impl
                 .toList();
     }
 
-    static List<ReplicaList> all(DrawingBuilder drawing, StageContent content, double width) {
-        return shown(content).stream()
-                .map(each -> new Maker(drawing, content, each, width - 2 * PADDING).list())
+    static List<ReplicaList> all(DrawingBuilder drawing, StageScene scene, double width) {
+        return shown(scene).stream()
+                .map(each -> new Maker(drawing, scene, each, width - 2 * PADDING).list())
                 .toList();
     }
 
     /// The list in a few words, for the grid. There the row shows the rest.
-    public static Note note(DrawingBuilder drawing, StageContent content, PartitionView partition) {
-        Maker maker = new Maker(drawing, content, partition, 0);
+    public static Note note(DrawingBuilder drawing, StageScene scene, PartitionView partition) {
+        Maker maker = new Maker(drawing, scene, partition, 0);
         String brokers = Replication.listed(partition.replicas());
         Words words =
                 maker.showsRacks()
                         ? maker.places()
                         : new Words(say("replicas %s", brokers), Ink.ACCENT);
-        return content.marked(
+        return scene.marked(
                 Note.of(
                         "replica-list-" + partition.id(),
                         Note.Look.STRONG,
@@ -130,9 +130,9 @@ public record ReplicaList(TopicPartition id, Ink ink, List<CardPart> parts) impl
     }
 
     private record Maker(
-            DrawingBuilder drawing, StageContent content, PartitionView partition, double width) {
+            DrawingBuilder drawing, StageScene scene, PartitionView partition, double width) {
         ReplicaList list() {
-            Ink ink = Ink.hueText(content.hue(partition.id()));
+            Ink ink = Ink.hueText(scene.hue(partition.id()));
             List<Integer> replicas = partition.replicas();
             String title = say("%s {replica|replicas} of %s", replicas.size(), partition.id());
             List<CardPart> parts = new ArrayList<>(lines(new Words(title, ink), TextStyle.NAME));
@@ -156,7 +156,7 @@ public record ReplicaList(TopicPartition id, Ink ink, List<CardPart> parts) impl
         }
 
         private Replication replication() {
-            return new Replication(content, partition);
+            return new Replication(scene, partition);
         }
 
         /// With racks the list is about places, and otherwise about the order.
@@ -165,7 +165,7 @@ public record ReplicaList(TopicPartition id, Ink ink, List<CardPart> parts) impl
         }
 
         private boolean showsOrder() {
-            return content.options().explains(Term.PREFERRED_LEADER) && !showsRacks();
+            return scene.options().explains(Term.PREFERRED_LEADER) && !showsRacks();
         }
 
         private Entry entry(int index, int node) {
@@ -182,7 +182,7 @@ public record ReplicaList(TopicPartition id, Ink ink, List<CardPart> parts) impl
         }
 
         private Optional<Words> state(int node) {
-            if (!content.isUp(node)) {
+            if (!scene.isUp(node)) {
                 return Optional.of(new Words(say("down"), Ink.DANGER_TEXT));
             } else if (partition.adding().contains(node)) {
                 return Optional.of(new Words(say("arriving"), Ink.GOOD_TEXT));
@@ -202,14 +202,14 @@ public record ReplicaList(TopicPartition id, Ink ink, List<CardPart> parts) impl
             if (showsRacks()) {
                 return Optional.of(places());
             }
-            return showsOrder() && content.isUp(partition.leader()) ? order() : Optional.empty();
+            return showsOrder() && scene.isUp(partition.leader()) ? order() : Optional.empty();
         }
 
         private Words places() {
             List<Integer> replicas = partition.replicas();
-            long running = replicas.stream().filter(content::isUp).count();
+            long running = replicas.stream().filter(scene::isUp).count();
             if (running < replicas.size()) {
-                boolean hasTooFew = new Replication(content, partition).hasTooFew();
+                boolean hasTooFew = new Replication(scene, partition).hasTooFew();
                 return hasTooFew
                         ? new Words(say("%s left: too few", running), Ink.DANGER_TEXT)
                         : new Words(say("%s left: enough", running), Ink.GOOD_TEXT);

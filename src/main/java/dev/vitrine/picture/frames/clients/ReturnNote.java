@@ -25,7 +25,7 @@ record ReturnNote(NoteOnCard note, StageClient consumer) {
                         ? say("is back in its place, without a rebalance")
                         : say(
                                 "same name: it took the place of %s",
-                                note.content().nameOf(former.name()));
+                                note.scene().nameOf(former.name()));
         return note.of(Sign.SAME_PLACE, Ink.GOOD_TEXT, words);
     }
 }

@@ -8,7 +8,7 @@ import dev.vitrine.picture.frames.parts.CardNote;
 import dev.vitrine.picture.frames.parts.CardPart;
 import dev.vitrine.picture.scene.Addresses;
 import dev.vitrine.picture.scene.PartitionUse;
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.Ink;
 import dev.vitrine.picture.shapes.SignMeaning;
@@ -26,22 +26,22 @@ import java.util.List;
 /// and the rack and the replica of a consumer. Each is empty if there is nothing to note.
 ///
 /// @param width of a note
-record RouteNotes(DrawingBuilder drawing, StageContent content, ClientView client, double width) {
+record RouteNotes(DrawingBuilder drawing, StageScene scene, ClientView client, double width) {
     private static final String CLIENT_RACK = "client.rack";
 
     /// The most partitions in a note.
     private static final int LEADERS_MAX = 4;
 
     List<CardPart> ofProducer() {
-        if (content.options().refersTo(Sign.TOPIC_NAME, subject())) {
+        if (scene.options().refersTo(Sign.TOPIC_NAME, subject())) {
             return topic();
         }
-        Addresses addresses = new Addresses(content, client);
+        Addresses addresses = new Addresses(scene, client);
         return addresses.bootstrap().map(first -> addresses(addresses, first)).orElse(List.of());
     }
 
     private List<CardPart> topic() {
-        boolean exists = content.snapshot().topic(client.topic()) != null;
+        boolean exists = scene.snapshot().topic(client.topic()) != null;
         List<CardPart> lines = plain(say("sends to the topic"));
         lines.addAll(lines(client.topic(), TextStyle.NAME, Ink.TEXT));
         if (!exists) {
@@ -58,7 +58,7 @@ record RouteNotes(DrawingBuilder drawing, StageContent content, ClientView clien
         List<CardPart> lines = new ArrayList<>();
         lines.add(CardPart.Line.firstThatFits(drawing, texts, Ink.TEXT, CardNote.inner(width)));
         List<CardPart> learnt = new ArrayList<>();
-        for (NodeView broker : content.brokers()) {
+        for (NodeView broker : scene.brokers()) {
             if (!addresses.unreachable(broker.id()).isEmpty()) {
                 String text = say("broker %s: wrong address", broker.id());
                 learnt.addAll(lines(text, TextStyle.STRONG, Ink.DANGER_TEXT));
@@ -67,11 +67,11 @@ record RouteNotes(DrawingBuilder drawing, StageContent content, ClientView clien
         if (learnt.isEmpty() && addresses.leaders().size() <= LEADERS_MAX) {
             for (Leader leader : addresses.leaders()) {
                 String text = leader.id() + " → " + say("broker %s", leader.node());
-                learnt.addAll(lines(text, TextStyle.STRONG, Ink.hueText(content.hue(leader.id()))));
+                learnt.addAll(lines(text, TextStyle.STRONG, Ink.hueText(scene.hue(leader.id()))));
             }
         }
         if (!learnt.isEmpty()) {
-            boolean hasTerm = content.options().explains(Term.METADATA);
+            boolean hasTerm = scene.options().explains(Term.METADATA);
             lines.addAll(plain(hasTerm ? say("its metadata:") : say("learnt there:")));
             lines.addAll(learnt);
         }
@@ -81,16 +81,16 @@ record RouteNotes(DrawingBuilder drawing, StageContent content, ClientView clien
     /// For a consumer of one partition, in a cluster with racks.
     List<CardPart> ofConsumer() {
         List<PartitionView> read =
-                content.partitions().stream()
+                scene.partitions().stream()
                         .filter(each -> client.topics().contains(each.id().topic()))
                         .toList();
         boolean isShown =
-                !content.options().showsInternals()
-                        && content.options().explains(Term.RACK)
+                !scene.options().showsInternals()
+                        && scene.options().explains(Term.RACK)
                         && client.isHere()
                         && read.size() == 1
                         && (client.settings().containsKey(CLIENT_RACK)
-                                || content.options().refersTo(Sign.READS_FROM, subject()));
+                                || scene.options().refersTo(Sign.READS_FROM, subject()));
         return isShown ? source(read.getFirst()) : List.of();
     }
 
@@ -101,8 +101,7 @@ record RouteNotes(DrawingBuilder drawing, StageContent content, ClientView clien
                         rack.isEmpty() ? say("names no rack") : say("names its rack: %s", rack),
                         TextStyle.STRONG,
                         Ink.TEXT);
-        NodeView from =
-                content.snapshot().node(PartitionUse.source(content, client, partition.id()));
+        NodeView from = scene.snapshot().node(PartitionUse.source(scene, client, partition.id()));
         boolean isNear = from != null && !rack.isEmpty() && from.rack().equals(rack);
         Ink ink = isNear ? Ink.GOOD_TEXT : Ink.ACCENT;
         if (from != null) {

@@ -37,7 +37,7 @@ record StartNote(NoteOnCard note, StageClient consumer) {
 
     List<CardPart> parts(ClientDetail detail) {
         if (!note.isWanted(Sign.START)
-                || !note.content().options().explains(Term.AUTO_OFFSET_RESET)) {
+                || !note.scene().options().explains(Term.AUTO_OFFSET_RESET)) {
             return List.of();
         }
         String reset = new ShownConsumer(note.client().settings()).reset();
@@ -68,7 +68,7 @@ record StartNote(NoteOnCard note, StageClient consumer) {
 
     /// Whether the step is about to start it again. The text is then about the next start.
     private boolean startsAgain() {
-        StageOptions options = note.content().options();
+        StageOptions options = note.scene().options();
         return options.references().stream()
                         .noneMatch(each -> each.sign() == Sign.START && !each.isResult())
                 && options.actions().stream()

@@ -92,7 +92,7 @@ record TableNote(NoteOnCard note, StageClient consumer, RecordContents contents)
     /// The keys in the logs of its topics; null while a record is unknown.
     private @Nullable Set<String> storedKeys() {
         Set<String> keys = new HashSet<>();
-        for (PartitionView partition : note.content().partitions()) {
+        for (PartitionView partition : note.scene().partitions()) {
             if (!consumer.topics().contains(partition.id().topic())) {
                 continue;
             }

@@ -7,7 +7,7 @@ import dev.vitrine.lesson.Term;
 import dev.vitrine.picture.frames.parts.CardBadge;
 import dev.vitrine.picture.frames.parts.CardNote;
 import dev.vitrine.picture.frames.parts.CardPart;
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.Ink;
 import dev.vitrine.picture.shapes.SignMeaning;
@@ -26,16 +26,15 @@ import java.util.List;
 /// consumer which records it reads.
 ///
 /// @param width of the words
-record TransactionWords(
-        DrawingBuilder drawing, StageContent content, ClientView client, double width) {
+record TransactionWords(DrawingBuilder drawing, StageScene scene, ClientView client, double width) {
     /// Nothing for a producer that a newer one has replaced: the transactions are no longer its
     /// own.
     List<CardPart> ofProducer() {
         String id = client.settings().get(ProducerConfig.TRANSACTIONAL_ID_CONFIG);
-        for (TransactionView each : content.snapshot().transactions()) {
+        for (TransactionView each : scene.snapshot().transactions()) {
             if (each.transactionalId().equals(id)
                     && each.producerEpoch() == client.run().producerEpoch()
-                    && content.options().explains(Term.TRANSACTION)) {
+                    && scene.options().explains(Term.TRANSACTION)) {
                 return switch (each.state()) {
                     case EMPTY -> List.of();
                     case ONGOING -> pill(say("open transaction"), say("open"), Ink.ACCENT);
@@ -63,13 +62,12 @@ record TransactionWords(
         String level = client.settings().get(ConsumerConfig.ISOLATION_LEVEL_CONFIG);
         boolean isDefaultWanted =
                 client.inApp()
-                        && (content.implies(Sign.ISOLATION)
-                                || content.options()
+                        && (scene.outlook().comparesGroups()
+                                || scene.options()
                                         .refersTo(
                                                 Sign.ISOLATION,
                                                 new Subject.OfClient(client.name())));
-        if ((level == null && !isDefaultWanted)
-                || !content.options().explains(Term.READ_COMMITTED)) {
+        if ((level == null && !isDefaultWanted) || !scene.options().explains(Term.READ_COMMITTED)) {
             return List.of();
         }
         String text =

@@ -1,6 +1,6 @@
 package dev.vitrine.picture.frames.geometry;
 
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.scene.ZoomLevel;
 
 /// What the picture of one partition shows while the user explores: named records and the signs of
@@ -17,18 +17,23 @@ public final class ExploredLevels {
     private ExploredLevels() {}
 
     /// Whether the cells at [ZoomLevel#LANES] have names.
-    static boolean hasNames(StageContent content, StageGeometry geometry) {
-        return content.isExplored()
+    static boolean hasNames(StageScene scene, StageGeometry geometry) {
+        return scene.isExplored()
                 && geometry.level() == ZoomLevel.LANES
                 && geometry.pitch() >= NAMES_PITCH_MIN
                 && geometry.cards().getFirst().width() >= NAMES_WIDTH_MIN;
     }
 
     /// Whether the rows have room for the signs of replication.
-    public static boolean hasSigns(StageContent content, StageGeometry geometry) {
-        return content.isExplored()
+    public static boolean hasSigns(StageScene scene, StageGeometry geometry) {
+        return scene.isExplored()
                 && geometry.pitch() >= SIGNS_PITCH_MIN
                 && geometry.cards().getFirst().width() >= SIGNS_WIDTH_MIN
-                && (geometry.level() == ZoomLevel.RECORDS || hasNames(content, geometry));
+                && (geometry.level() == ZoomLevel.RECORDS || hasNames(scene, geometry));
+    }
+
+    /// Whether the signs of replication are drawn: in lessons, and otherwise where they have room.
+    public static boolean showsSigns(StageScene scene, StageGeometry geometry) {
+        return scene.options().isLesson() || hasSigns(scene, geometry);
     }
 }

@@ -41,7 +41,7 @@ public record LogScroll(PartitionView partition, int columns) {
     }
 
     /// The lowest log start offset of the replicas.
-    static long start(PartitionView partition) {
+    public static long start(PartitionView partition) {
         return partition.logs().stream().mapToLong(ReplicaView::logStartOffset).min().orElse(0);
     }
 

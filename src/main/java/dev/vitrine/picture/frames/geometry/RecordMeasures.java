@@ -4,16 +4,16 @@ import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.picture.logs.CellLabel;
 import dev.vitrine.picture.logs.Detail;
-import dev.vitrine.picture.logs.MarkNames;
 import dev.vitrine.picture.logs.OffsetWindow;
 import dev.vitrine.picture.logs.SegmentBoxes;
 import dev.vitrine.picture.logs.Truncation;
-import dev.vitrine.picture.scene.ReaderRoom;
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.MarkRoom;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.scene.ZoomLevel;
 import dev.vitrine.picture.shapes.NumberFormats;
 import dev.vitrine.picture.shapes.TextMeasure;
 import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.picture.signs.LogLines;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.Produced;
@@ -47,12 +47,12 @@ public record RecordMeasures(
     public static final double READ = 7;
 
     public static final double OFFSETS = 12;
-    public static final double MARK = MarkNames.LINE;
+
     private static final double TITLE = 18;
     private static final double FOOT = 4;
     static final double CELL_MIN = 17;
-    public static final double TIMES = 18;
-    static final double CELL_MAX = ReaderRoom.CELL_MAX;
+
+    static final double CELL_MAX = MarkRoom.CELL_MAX;
 
     /// In lessons cells grow with the room, up to this height.
     static final double LARGE_MAX = 56;
@@ -93,43 +93,28 @@ public record RecordMeasures(
     private static final double OFFSET_AIR = 4;
 
     /// The height of a row without its cells.
-    public static double around(StageContent content) {
-        ReaderRoom room = content.readerRoom();
-        double readers = room.above(content) + room.below(content);
-        return title(content) + belowCells(content) + readers + FOOT;
+    public static double around(StageScene scene, MarkRoom room) {
+        LogLines lines = room.of(scene);
+        return title(scene) + lines.above() + lines.below() + FOOT;
     }
 
-    /// From the cells to the marks of the readers. The epochs take the first line.
-    public static double belowCells(StageContent content) {
-        return READ
-                + OFFSETS
-                + (content.willColourEpochs() && hasCopies(content) ? MARK : 0)
-                + timesHeight(content);
+    private static double title(StageScene scene) {
+        return scene.isNamedInHeader() ? 0 : TITLE;
     }
 
-    /// The height of the line with the times of the records; 0 unless a text refers to them.
-    static double timesHeight(StageContent content) {
-        return content.chapterNames(Sign.TIMES) ? TIMES : 0;
-    }
-
-    private static double title(StageContent content) {
-        return content.isNamedInHeader() ? 0 : TITLE;
-    }
-
-    public static RecordMeasures of(
-            TextMeasure measure, StageContent content, StageGeometry geometry) {
-        double room = Math.floor(geometry.pitch() - around(content));
-        double caption = room - caption(content) >= CELL_MAX ? caption(content) : 0;
+    public static RecordMeasures of(TextMeasure measure, StageScene scene, StageGeometry geometry) {
+        double room = Math.floor(geometry.pitch() - around(scene, geometry.room()));
+        double caption = room - caption(scene) >= CELL_MAX ? caption(scene) : 0;
         room -= caption;
         double width = width(geometry) - (caption > 0 ? OffsetWindow.BREAKS_ROOM : 0);
-        double pitch = narrowPitch(measure, content, width);
-        double title = title(content);
+        double pitch = narrowPitch(measure, scene, width);
+        double title = title(scene);
         double highest = CELL_MAX;
         if (geometry.grows()) {
-            double wide = widePitch(content, width);
+            double wide = widePitch(scene, width);
             boolean keepsFreePlace =
-                    !hasCopies(content)
-                            && !content.isNarrow()
+                    !hasCopies(scene)
+                            && !scene.isNarrow()
                             && wide >= Math.max(NAMES_FIT, pitch - GAP);
             pitch = keepsFreePlace ? wide : Math.max(pitch, wide);
             // Long keys take the free places.
@@ -137,13 +122,12 @@ public record RecordMeasures(
                     Math.max(
                             pitch,
                             Math.min(
-                                    Math.min(
-                                            LARGE_PITCH_MAX, keysWidth(measure, content) + 3 * GAP),
-                                    Math.floor(width / (columns(content) + 1))));
-            if (neverEnds(content)) {
+                                    Math.min(LARGE_PITCH_MAX, keysWidth(measure, scene) + 3 * GAP),
+                                    Math.floor(width / (columns(scene) + 1))));
+            if (neverEnds(scene)) {
                 pitch =
                         Math.max(
-                                narrowPitch(measure, content, width),
+                                narrowPitch(measure, scene, width),
                                 Math.min(LARGE_PITCH_MAX, Math.floor(width / ENDLESS_PLACES)));
             }
             highest = StageGeometry.clamp(Math.floor(pitch * SLIMMEST), CELL_MAX, LARGE_MAX);
@@ -158,28 +142,26 @@ public record RecordMeasures(
     }
 
     /// The height that a row takes for segments, if it has room to spare.
-    public static double caption(StageContent content) {
+    public static double caption(StageScene scene) {
         boolean hasSegments =
-                content.partitions().stream()
+                scene.partitions().stream()
                         .flatMap(partition -> partition.logs().stream())
                         .anyMatch(log -> !log.segments().isEmpty());
-        return (hasSegments || content.chapterNames(Sign.SEGMENT, Sign.ACTIVE_SEGMENT))
-                        && content.willExplain(Term.SEGMENT)
+        return (hasSegments || scene.chapterNames(Sign.SEGMENT, Sign.ACTIVE_SEGMENT))
+                        && scene.willExplain(Term.SEGMENT)
                 ? SegmentBoxes.CAPTION
                 : 0;
     }
 
     /// Whether the cards are wide enough for [#CELLS_MIN] named cells.
-    public static boolean hasRoom(
-            TextMeasure measure, StageContent content, StageGeometry geometry) {
+    public static boolean hasRoom(TextMeasure measure, StageScene scene, StageGeometry geometry) {
         double width = width(geometry);
-        return width / narrowPitch(measure, content, width) >= CELLS_MIN;
+        return width / narrowPitch(measure, scene, width) >= CELLS_MIN;
     }
 
     /// Whether a row has a place for each record of the chapter, or for as many as it ever shows.
-    public static boolean showsAll(
-            TextMeasure measure, StageContent content, StageGeometry geometry) {
-        return of(measure, content, geometry).cells >= Math.min(RECORDS, columns(content));
+    public static boolean showsAll(TextMeasure measure, StageScene scene, StageGeometry geometry) {
+        return of(measure, scene, geometry).cells >= Math.min(RECORDS, columns(scene));
     }
 
     private static double width(StageGeometry geometry) {
@@ -187,51 +169,51 @@ public record RecordMeasures(
     }
 
     /// The columns that the longest log takes, now or by the end of the chapter.
-    private static long columns(StageContent content) {
-        return content.partitions().stream()
+    private static long columns(StageScene scene) {
+        return scene.partitions().stream()
                 .mapToLong(each ->
                         Math.max(
-                                content.outlook()
+                                scene.outlook()
                                         .logs()
                                         .records()
                                         .getOrDefault(each.id().topic(), 0L),
-                                reach(content, each) - first(each, RECORDS)))
+                                reach(scene, each) - first(each, RECORDS)))
                 .max()
                 .orElse(0);
     }
 
     /// The widest key of the chapter.
-    public static double keysWidth(TextMeasure measure, StageContent content) {
-        return content.outlook().producers().stream()
-                .filter(plan -> content.isShown(plan.topic()))
+    public static double keysWidth(TextMeasure measure, StageScene scene) {
+        return scene.outlook().producers().stream()
+                .filter(plan -> scene.isShown(plan.topic()))
                 .flatMap(plan -> plan.keys().stream())
                 .mapToDouble(key -> Math.ceil(measure.width(key, TextStyle.SMALL_STRONG)))
                 .max()
                 .orElse(0);
     }
 
-    private static boolean neverEnds(StageContent content) {
-        return content.options().isLesson()
-                && (content.left().stream().anyMatch(each -> each.settings().containsKey("rate"))
-                        || content.outlook().producers().stream()
+    private static boolean neverEnds(StageScene scene) {
+        return scene.options().isLesson()
+                && (scene.left().stream().anyMatch(each -> each.settings().containsKey("rate"))
+                        || scene.outlook().producers().stream()
                                 .anyMatch(plan ->
                                         plan.recordsPerSecond() > 0
-                                                && content.isShown(plan.topic())));
+                                                && scene.isShown(plan.topic())));
     }
 
-    private static boolean hasCopies(StageContent content) {
-        return content.partitions().stream().anyMatch(each -> each.replicas().size() > 1);
+    private static boolean hasCopies(StageScene scene) {
+        return scene.partitions().stream().anyMatch(each -> each.replicas().size() > 1);
     }
 
     /// One past the last offset that needs a column: for a record, or for an answer.
-    private static long reach(StageContent content, PartitionView partition) {
-        long answers = content.options().answers().end(partition.id());
-        return Math.max(answers, Truncation.reach(partition, content.nowMs(), true));
+    private static long reach(StageScene scene, PartitionView partition) {
+        long answers = scene.options().answers().end(partition.id());
+        return Math.max(answers, Truncation.reach(partition, scene.nowMs(), true));
     }
 
     /// The pitch for a short log, with free places after it; 0 for a long log.
-    private static double widePitch(StageContent content, double width) {
-        long needed = columns(content) + (hasCopies(content) ? FREE_FOR_WORDS : 1);
+    private static double widePitch(StageScene scene, double width) {
+        long needed = columns(scene) + (hasCopies(scene) ? FREE_FOR_WORDS : 1);
         return PLACES.stream()
                 .filter(places -> places >= needed)
                 .findFirst()
@@ -240,18 +222,16 @@ public record RecordMeasures(
     }
 
     /// The pitch at which as many records as possible keep their names.
-    private static double narrowPitch(TextMeasure measure, StageContent content, double width) {
-        long last = content.partitions().stream().mapToLong(LogScroll::end).max().orElse(0);
-        long most =
-                Math.max(content.isNarrow() ? PLACES.getFirst() : FEW_RECORDS, columns(content));
+    private static double narrowPitch(TextMeasure measure, StageScene scene, double width) {
+        long last = scene.partitions().stream().mapToLong(LogScroll::end).max().orElse(0);
+        long most = Math.max(scene.isNarrow() ? PLACES.getFirst() : FEW_RECORDS, columns(scene));
         double offset = measure.width(NumberFormats.grouped(last), TextStyle.MONO) + OFFSET_AIR;
         // On a narrow stage a long log scrolls, so that its records keep their names.
-        double least =
-                Math.max(content.isNarrow() ? NAMES_FIT + GAP : PITCH_MIN, Math.ceil(offset));
+        double least = Math.max(scene.isNarrow() ? NAMES_FIT + GAP : PITCH_MIN, Math.ceil(offset));
         if (most > RECORDS) {
             // Older records are left out anyway, so the others get room for their texts.
             double widest = Math.min(PITCH_MAX, Math.floor(width / CELLS_MIN));
-            least = Math.max(least, Math.min(Math.ceil(textWidth(measure, content)) + GAP, widest));
+            least = Math.max(least, Math.min(Math.ceil(textWidth(measure, scene)) + GAP, widest));
         }
         double wanted = Math.floor(width / Math.min(most, RECORDS));
         return StageGeometry.clamp(wanted, least, Math.max(least, PITCH_MAX));
@@ -259,8 +239,8 @@ public record RecordMeasures(
 
     /// The widest key or record number of the producers. Unlike the records that are shown, they do
     /// not change from one moment to the next.
-    private static double textWidth(TextMeasure measure, StageContent content) {
-        return content.snapshot().clients().stream()
+    private static double textWidth(TextMeasure measure, StageScene scene) {
+        return scene.snapshot().clients().stream()
                 .flatMapToDouble(client -> textWidths(measure, client))
                 .max()
                 .orElse(0);

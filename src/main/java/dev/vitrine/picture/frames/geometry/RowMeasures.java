@@ -4,8 +4,8 @@ import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Term;
 import dev.vitrine.picture.logs.OffsetWindow;
-import dev.vitrine.picture.scene.StageContent;
 import dev.vitrine.picture.scene.StageOptions;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.scene.ZoomLevel;
 import dev.vitrine.picture.shapes.NumberFormats;
 import dev.vitrine.picture.shapes.TextMeasure;
@@ -57,28 +57,27 @@ public record RowMeasures(
 
     /// Whether the cells at [ZoomLevel#LANES] have names. A step of a lesson needs them also where
     /// the stage is too low for [ZoomLevel#RECORDS]. They have no offsets then.
-    public static boolean hasNames(StageContent content, StageGeometry geometry) {
-        if (content.isExplored()) {
-            return ExploredLevels.hasNames(content, geometry);
+    public static boolean hasNames(StageScene scene, StageGeometry geometry) {
+        if (scene.isExplored()) {
+            return ExploredLevels.hasNames(scene, geometry);
         }
-        return content.needs() != null
+        return scene.needs() != null
                 && geometry.level() == ZoomLevel.LANES
                 && geometry.pitch() >= ROOMY_PITCH
                 && geometry.cards().getFirst().width() >= NAMES_FROM_WIDTH;
     }
 
-    public static RowMeasures of(
-            TextMeasure measure, StageContent content, StageGeometry geometry) {
+    public static RowMeasures of(TextMeasure measure, StageScene scene, StageGeometry geometry) {
         boolean roomy = geometry.pitch() >= ROOMY_PITCH;
         TextStyle style =
-                geometry.pitch() >= RowCardLayout.PITCH_ROOMY && !hasNames(content, geometry)
+                geometry.pitch() >= RowCardLayout.PITCH_ROOMY && !hasNames(scene, geometry)
                         ? TextStyle.MONO_LARGE
                         : TextStyle.MONO;
         double cardWidth = geometry.cards().getFirst().width();
         double label = LABEL_WIDTH_MIN;
         long logEnd = roomy ? NUMBER_ROOM : NUMBER_ROOM_TIGHT;
-        for (NodeView node : content.brokers()) {
-            for (PartitionView partition : content.rowsOn(node.id())) {
+        for (NodeView node : scene.brokers()) {
+            for (PartitionView partition : scene.rowsOn(node.id())) {
                 label = Math.max(label, measure.width(partition.id().toString(), style));
                 for (var log : partition.logs()) {
                     logEnd = Math.max(logEnd, log.logEndOffset());
@@ -87,7 +86,7 @@ public record RowMeasures(
         }
         double labelWidth = Math.ceil(Math.min(label, cardWidth * LABEL_SHARE_MAX));
         double gap = roomy ? 12 : 8;
-        double chipWidth = wordWidth(measure, content);
+        double chipWidth = wordWidth(measure, scene);
 
         double padding = roomy ? PADDING : PADDING_TIGHT;
         double chipX = padding + labelWidth + gap;
@@ -101,15 +100,15 @@ public record RowMeasures(
                         geometry.pitch()
                                 * (geometry.pitch() >= RowCardLayout.PITCH_ROOMY ? 0.46 : 0.54));
         double laneX = chipX + chipWidth + gap;
-        double words = ExploredLevels.hasSigns(content, geometry) ? WORDS_WIDTH : 0;
-        if (hasNames(content, geometry)) {
+        double words = ExploredLevels.hasSigns(scene, geometry) ? WORDS_WIDTH : 0;
+        if (hasNames(scene, geometry)) {
             double lane = cardWidth - laneX - padding - NUMBER_GAP - OffsetWindow.AIR;
             number = 0;
             cellPitch =
                     StageGeometry.clamp(
                             Math.floor(lane / NAMED_PLACES), NAMED_PITCH_MIN, NAMED_PITCH_MAX);
             cellHeight = Math.round(Math.min(cellPitch, geometry.pitch() * NAMED_HEIGHT_SHARE));
-            if (content.isExplored()) {
+            if (scene.isExplored()) {
                 cellPitch =
                         StageGeometry.clamp(
                                 Math.floor((lane - words) / EXPLORED_PLACES),
@@ -135,9 +134,9 @@ public record RowMeasures(
     }
 
     /// Room for a role as a word.
-    private static double wordWidth(TextMeasure measure, StageContent content) {
-        StageOptions options = content.options();
-        if (content.isNamedInHeader()
+    private static double wordWidth(TextMeasure measure, StageScene scene) {
+        StageOptions options = scene.options();
+        if (scene.isNamedInHeader()
                 || (!options.explains(Term.LEADER) && !options.explains(Term.FOLLOWER))) {
             return 0;
         }

@@ -1,5 +1,6 @@
 package dev.vitrine.picture.frames.geometry;
 
+import dev.vitrine.picture.scene.MarkRoom;
 import dev.vitrine.picture.scene.ZoomLevel;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawingBuilder;
@@ -33,7 +34,8 @@ public record StageGeometry(
         double pitch,
         int fitting,
         double footHeight,
-        boolean grows) {
+        boolean grows,
+        MarkRoom room) {
     private static final double TOP = 18;
     public static final double PADDING = 12;
 
@@ -122,7 +124,8 @@ public record StageGeometry(
             boolean isExplored,
             Sides sides,
             boolean grows,
-            int controllers) {
+            int controllers,
+            MarkRoom room) {
         /// With both side columns, and with small cells.
         Load(int brokers, int rows, boolean withFoot, double aroundCells) {
             this(
@@ -133,7 +136,8 @@ public record StageGeometry(
                     false,
                     Sides.BOTH,
                     false,
-                    0);
+                    0,
+                    MarkRoom.TIGHT);
         }
 
         public Load {
@@ -266,7 +270,8 @@ public record StageGeometry(
                 cards.pitch(),
                 cards.fitting(),
                 cards.footHeight(),
-                load.grows());
+                load.grows(),
+                load.room());
     }
 
     private static StageGeometry narrow(
@@ -298,7 +303,8 @@ public record StageGeometry(
                 cards.pitch(),
                 cards.fitting(),
                 cards.footHeight(),
-                load.grows());
+                load.grows(),
+                load.room());
     }
 
     /// The width of a side column: a share of the stage, and more in a small window.

@@ -3,6 +3,8 @@ package dev.vitrine.picture.frames.grid;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Sign;
+import dev.vitrine.picture.frames.cards.BrokerCards;
+import dev.vitrine.picture.frames.parts.StageLogs;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.Ink;
@@ -26,14 +28,9 @@ import java.util.Map;
 /// then lets the placer draw the notes.
 ///
 /// @param below gets the columns, which lie below the wires
-/// @param above gets cells and words
+/// @param logs has the layer for cells and words
 public record Grid(
-        GridScene scene,
-        GridFrame frame,
-        DrawingBuilder below,
-        DrawingBuilder above,
-        Palette palette,
-        Placer placer) {
+        GridModel model, GridFrame frame, DrawingBuilder below, StageLogs logs, Placer placer) {
 
     static final double RADIUS = 12;
 
@@ -41,19 +38,30 @@ public record Grid(
     private static final double RACK_AIR = 3;
     private static final Tint RACK = Tint.mix(Ink.FAINT, 0.26, Ink.STAGE);
 
-    public void draw() {
+    DrawingBuilder above() {
+        return logs.drawing();
+    }
+
+    Palette palette() {
+        return logs.palette();
+    }
+
+    /// @return for the [GridWires]
+    public RowWindows draw() {
         racks();
-        if (scene.joinsBrokers()) {
+        if (model.joinsBrokers()) {
             sharedColumn();
         } else {
             frame.brokers().forEach(this::column);
         }
         new RowLabels(this).draw();
-        ReplicaCells cells = new ReplicaCells(this);
+        RowWindows windows = new RowWindows(model, frame.level(), logs);
+        ReplicaCells cells = new ReplicaCells(this, windows);
         for (NodeView node : frame.brokers()) {
             frame.rows().forEach(row -> cells.draw(row, node));
         }
         new GroupColumns(this).draw();
+        return windows;
     }
 
     /// The background of a broker's column.
@@ -70,36 +78,36 @@ public record Grid(
         String title = say("%s brokers", frame.brokers().size());
         double y = column.y() + TITLE_Y;
         double x =
-                above.label(
-                                inner.x(),
-                                y,
-                                above.fit(title, inner.width(), TextStyle.TITLE),
-                                TextStyle.TITLE,
-                                Ink.TEXT,
-                                on)
+                above().label(
+                                        inner.x(),
+                                        y,
+                                        above().fit(title, inner.width(), TextStyle.TITLE),
+                                        TextStyle.TITLE,
+                                        Ink.TEXT,
+                                        on)
                         + RADIUS;
         String hint = say("copies are not shown");
         if (frame.rows().stream().anyMatch(row -> row.partition().replicas().size() > 1)
-                && x + above.width(hint, TextStyle.BODY) <= inner.right()) {
-            above.label(x, y, hint, TextStyle.BODY, Ink.MUTED, on);
+                && x + above().width(hint, TextStyle.BODY) <= inner.right()) {
+            above().label(x, y, hint, TextStyle.BODY, Ink.MUTED, on);
         }
     }
 
     private void column(NodeView node) {
         Box column = frame.column(node.id());
-        boolean isSelected = scene.isSelected(new Subject.OfNode(node.id()));
+        boolean isSelected = model.isSelected(new Subject.OfNode(node.id()));
         Ink edge = isSelected ? Ink.ACCENT : node.isUp() ? Ink.CARD_BORDER : Ink.DEAD_BORDER;
         Shape.Dash dash = node.isUp() || isSelected ? Shape.Dash.SOLID : Shape.Dash.DASHED;
         below.add(
                 new Shape.Plate(
                         column, RADIUS, ground(node), Tint.of(edge), isSelected ? 2 : 1, dash));
-        above.add(scene.element(node, column));
+        above().add(BrokerCards.element(model.scene(), node, column));
         Box inner = GridFrame.inner(column);
         String empty = say("no partitions yet");
-        if (scene.topics().isEmpty() && above.width(empty, TextStyle.SMALL) <= inner.width()) {
+        if (model.topics().isEmpty() && above().width(empty, TextStyle.SMALL) <= inner.width()) {
             double y = frame.rowsTop() + GridFrame.GAP + TextStyle.SMALL.height() / 2;
             Ink ink = node.isUp() ? Ink.MUTED : Ink.DEAD_TEXT;
-            above.label(inner.x(), y, empty, TextStyle.SMALL, ink, ground(node));
+            above().label(inner.x(), y, empty, TextStyle.SMALL, ink, ground(node));
         }
     }
 
@@ -122,11 +130,11 @@ public record Grid(
         SignMeaning meaning = new SignMeaning(Sign.RACK, about, null, Ink.TEXT);
         Box inner = GridFrame.inner(line);
         String[] forms = {
-            say("rack %s", name), above.fit(name, inner.width() - 1, TextStyle.STRONG)
+            say("rack %s", name), above().fit(name, inner.width() - 1, TextStyle.STRONG)
         };
         placer.add(
                 Note.of("rack-" + name, Note.Look.STRONG, meaning, forms)
-                        .named(scene.isNamed(meaning)),
+                        .named(model.scene().options().refersTo(meaning)),
                 List.of(Place.leftIn(inner, RACK)));
     }
 }

@@ -1,10 +1,16 @@
 package dev.vitrine.picture.frames.grid;
 
+import static dev.vitrine.text.Texts.say;
+
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
+import dev.vitrine.picture.scene.NamedRows;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.scene.ZoomLevel;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.TextMeasure;
+import dev.vitrine.picture.shapes.TextStyle;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.TopicView;
@@ -12,14 +18,18 @@ import dev.vitrine.projection.snapshot.Snapshot.TopicView;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Where the rows and columns of the grid are. That depends on the size of the stage and on the
 /// number of things, not on their state. So nothing moves when a broker dies or a member leaves.
@@ -39,15 +49,9 @@ public final class GridFrame {
     private static final double FOOT = 24;
     private static final double TALL_FOOT = 42;
     private static final double LABEL_MIN = 90;
-    private static final double NARROW = 520;
-    private static final double NARROW_LABEL_MIN = 58;
 
-    /// On a phone low rows have narrow sides, and cells with two lines.
-    private static final double PHONE = 400;
-
-    private static final double PHONE_LABEL_MIN = 24;
-    private static final double PHONE_GROUP = 80;
-    private static final double PHONE_ROW = 84;
+    /// A narrow stage has only the numbers of the rows, and a line for the name of each topic.
+    private static final double NUMBERS = 16;
 
     private static final double LABEL_SHARE_MAX = 0.16;
     private static final double GROUP_MIN = 116;
@@ -58,42 +62,35 @@ public final class GridFrame {
     /// Groups get no more columns once a broker would be narrower.
     private static final double BROKER_GOOD = 56;
 
-    /// Groups give up width before the brokers' shared column gets narrower.
-    private static final double SHARED_GOOD = 380;
+    private static final double GROUP_MAX = 200;
+    private static final double GROUP_GOOD = 150;
 
-    /// A low cell has room for its role and its offset.
-    private static final double BROKER_WITH_WORDS = 108;
+    /// Groups give up width before a broker's column gets narrower, or the shared one.
+    private static final double BROKER_WIDE = 196;
 
-    /// A low row has room for its owner, its lag and what a text refers to.
-    private static final double GROUP_WITH_WORDS = 280;
+    private static final double SHARED_WIDE = 420;
 
+    /// A narrower column has no room for three named cells.
+    private static final double NAMED_FROM = 128;
+
+    private static final double SQUARES_FROM = 72;
+
+    /// A narrower column has a dot in place of a thin log.
+    private static final double LOGS_FROM = 40;
+
+    private static final double DOT = 14;
     private static final double BROKER_MIN = 26;
-
-    /// What a level needs, and the least and the usual width that it gives a group.
-    private record Needs(
-            double rowMin, double rowMax, double broker, double groupMin, double group) {
-
-        static Needs of(ZoomLevel level) {
-            return switch (level) {
-                case RECORDS -> new Needs(GridRow.TALL_MIN, 150, 128, 172, 212);
-                case LANES -> new Needs(GridRow.TALL_MIN, 110, 72, 136, 196);
-                case ROWS -> new Needs(20, 44, 44, GROUP_MIN, 176);
-                case MATRIX -> new Needs(16, 24, 0, GROUP_MIN, 150);
-            };
-        }
-    }
 
     /// @param rows the visible ones that it covers
     /// @param foot the place of its consumers without a partition
-    record GroupPlace(Readers readers, Box frame, double head, List<GridRow> rows, Box foot) {}
+    record GroupPlace(GridGroup readers, Box frame, double head, List<GridRow> rows, Box foot) {}
 
     /// @param y the middle of the line for its name
     record TopicPlace(TopicView topic, double y, List<GridRow> rows) {}
 
-    private final GridScene scene;
-    private final Box area;
-    private final ZoomLevel level;
-    private final List<GridLine> lines;
+    private final GridModel model;
+    private final @Nullable ZoomLevel chosen;
+    private final RowSizes sizes;
     private final int columnsMax;
     private final List<NodeView> brokers;
     private final double labelWidth;
@@ -101,97 +98,79 @@ public final class GridFrame {
     private final List<TopicPlace> topics = new ArrayList<>();
     private final Map<TopicPartition, GridRow> rows = new LinkedHashMap<>();
     private final List<GroupPlace> groups = new ArrayList<>();
+    private Box area;
+    private List<GridLine> lines;
+    private boolean isAllLarge = true;
+    private boolean hasSquares;
     private GroupSpans spans;
     private int first;
     private int shown;
 
-    private GridFrame(
-            GridScene scene,
-            Box area,
-            ZoomLevel level,
-            List<GridLine> lines,
-            boolean sharesColumns,
-            TextMeasure measure) {
-        this.scene = scene;
-        this.area = area;
-        this.level = level;
-        this.lines = lines;
-        List<String> racks = scene.brokers().stream().map(this::rack).toList();
-        this.brokers =
-                scene.brokers().stream()
-                        .sorted(Comparator.comparingInt(node -> racks.indexOf(rack(node))))
-                        .toList();
-        this.labelWidth = labelWidth(measure);
-        double spare = area.width() - labelWidth - brokerColumns() * (BROKER_GOOD + GAP);
-        this.columnsMax = Math.clamp((long) (spare / (GROUP_MIN + GAP)), 1, GROUP_COLUMNS_MAX);
-        boolean lacksColumns = scene.readers().size() > Math.min(columnsMax, scene.readersAhead());
-        this.spans =
-                GroupSpans.of(scene, columnsMax, sharesColumns && lacksColumns, scene.topics());
-    }
-
-    /// The closest level at which all rows fit. If they fit at none, the grid scrolls.
-    ///
-    /// @param chosen the user's level; null for none. It is taken if the columns are wide enough
+    /// @param area on a narrow stage the grid takes only as much of its height as it needs
+    /// @param chosen the user's level; null for none
     /// @param first the first row to show, if the grid scrolls
-    /// @param wanted partitions of which one is to be in view
-    public static GridFrame of(
-            GridScene scene,
+    /// @param wanted partitions that are to be in view, the most important first
+    public GridFrame(
+            GridModel model,
             Box area,
             @Nullable ZoomLevel chosen,
             int first,
             List<TopicPartition> wanted,
             TextMeasure measure) {
-        List<GridLine> all = GridLine.of(scene, false);
-        List<GridLine> folded = GridLine.of(scene, true);
-        ZoomLevel scrolling = null;
-        for (ZoomLevel level : List.of(ZoomLevel.values()).reversed()) {
-            if (chosen != null && level.compareTo(chosen) > 0) {
-                continue;
-            }
-            GridFrame frame = new GridFrame(scene, area, level, all, true, measure);
-            if (level != ZoomLevel.MATRIX && frame.brokerWidth() < Needs.of(level).broker) {
-                continue;
-            }
-            if (!frame.fits() && !frame.isTall()) {
-                frame = new GridFrame(scene, area, level, folded, true, measure);
-            }
-            if (frame.fits()) {
-                return frame.placed(0, List.of());
-            }
-            if (scrolling == null && (chosen != null || !frame.isTall())) {
-                scrolling = level;
-            }
-            if (chosen != null) {
-                break;
-            }
-        }
-        ZoomLevel level = Objects.requireNonNullElse(scrolling, ZoomLevel.MATRIX);
-        return new GridFrame(scene, area, level, folded, false, measure).placed(first, wanted);
+        this.model = model;
+        this.area = area;
+        this.chosen = chosen;
+        this.lines = GridLine.of(model, _ -> false);
+        List<String> racks = model.scene().brokers().stream().map(this::rack).toList();
+        this.brokers =
+                model.scene().brokers().stream()
+                        .sorted(Comparator.comparingInt(node -> racks.indexOf(rack(node))))
+                        .toList();
+        this.labelWidth = labelWidth(measure);
+        double spare = area.width() - labelWidth - brokerColumns() * (BROKER_GOOD + GAP);
+        this.columnsMax = Math.clamp((long) (spare / (GROUP_MIN + GAP)), 1, GROUP_COLUMNS_MAX);
+        this.spans = spans(model.topics());
+        this.sizes = sizes();
+        scroll(first, wanted);
+        place();
+    }
+
+    private GroupSpans spans(List<TopicView> inView) {
+        return GroupSpans.of(
+                model,
+                columnsMax,
+                model.readers().size() > Math.min(columnsMax, model.readersAhead()),
+                inView);
     }
 
     // ---- widths --------------------------------------------------------------------------------
 
     /// Empty if racks are not shown.
     String rack(NodeView node) {
-        return scene.explains(Term.RACK) && !scene.joinsBrokers() ? node.rack() : "";
+        return model.explains(Term.RACK) && !model.joinsBrokers() ? node.rack() : "";
     }
 
     private double labelWidth(TextMeasure measure) {
-        double least =
-                isCompact()
-                        ? PHONE_LABEL_MIN
-                        : area.width() < NARROW ? NARROW_LABEL_MIN : LABEL_MIN;
-        double widest = least;
-        for (TopicView topic : scene.topics()) {
-            String name = topic.name() + (isTall() ? "-" + topic.partitions().size() : "");
-            widest = Math.max(widest, measure.width(name, RowLabels.STYLE) + GAP);
+        double widest = LABEL_MIN;
+        if (model.scene().chapterNames(Sign.ISR)
+                && model.scene().willExplain(Term.MIN_INSYNC_REPLICAS)) {
+            widest = measure.width(say("%s in sync, needs %s", 4, 4), TextStyle.BODY) + 1;
         }
-        double most = Math.max(least, area.width() * LABEL_SHARE_MAX);
+        for (TopicView topic : model.topics()) {
+            widest =
+                    Math.max(
+                            widest,
+                            measure.width(
+                                            topic.name() + "-" + topic.partitions().size(),
+                                            RowLabels.STYLE)
+                                    + GAP);
+        }
+        double most = isCompact() ? NUMBERS : Math.max(LABEL_MIN, area.width() * LABEL_SHARE_MAX);
         return Math.ceil(Math.min(widest, most)) + aroundLabels();
     }
 
-    private boolean isCompact() {
-        return area.width() < PHONE && !isTall();
+    boolean isCompact() {
+        return model.scene().isNarrow();
     }
 
     private double aroundLabels() {
@@ -199,28 +178,32 @@ public final class GridFrame {
     }
 
     private int brokerColumns() {
-        return scene.joinsBrokers() ? 1 : brokers.size();
+        return model.joinsBrokers() ? 1 : brokers.size();
     }
 
     private int groupColumns() {
-        return Math.max(spans.columns(), Math.min(columnsMax, scene.readersAhead()));
+        return isCompact()
+                ? 0
+                : Math.max(spans.columns(), Math.min(columnsMax, model.readersAhead()));
     }
 
-    /// A group gives up width before a broker's column gets too narrow for the level.
     private double groupWidth() {
-        if (isCompact()) {
-            return PHONE_GROUP;
-        }
-        Needs needs = Needs.of(level);
-        double forBrokers =
-                brokerColumns()
-                        * ((isTall() ? needs.broker : BROKER_WITH_WORDS)
-                                + (isTall() ? 3 : 1) * GAP);
-        forBrokers = scene.joinsBrokers() && isTall() ? SHARED_GOOD : forBrokers;
-        double left = (area.width() - labelWidth - forBrokers) / Math.max(1, groupColumns());
-        double most =
-                level == ZoomLevel.ROWS && !scene.isExplored() ? GROUP_WITH_WORDS : needs.group;
-        return Math.floor(Math.clamp(left - GROUP_GAP, needs.groupMin, most));
+        double wide = groupWidthBeside(model.joinsBrokers() ? SHARED_WIDE : BROKER_WIDE);
+        return Math.floor(
+                Math.clamp(
+                        wide,
+                        Math.clamp(groupWidthBeside(NAMED_FROM), GROUP_MIN, GROUP_GOOD),
+                        GROUP_MAX));
+    }
+
+    private double groupWidthBeside(double broker) {
+        return (area.width() - labelWidth - brokerColumns() * (broker + GAP))
+                        / Math.max(1, groupColumns())
+                - GROUP_GAP;
+    }
+
+    boolean hasDots() {
+        return chosen == ZoomLevel.MATRIX || brokerWidth() < LOGS_FROM;
     }
 
     private double groupsWidth() {
@@ -235,8 +218,61 @@ public final class GridFrame {
 
     // ---- heights -------------------------------------------------------------------------------
 
-    boolean isTall() {
-        return level.compareTo(ZoomLevel.LANES) >= 0;
+    /// All rows are large if they fit, unless that takes the marks from those that a lesson names.
+    private RowSizes sizes() {
+        StageScene scene = model.scene();
+        NamedRows named = new NamedRows(scene);
+        List<TopicPartition> all = named.all();
+        Set<TopicPartition> needed = new HashSet<>(named.ofChapter());
+        needed.addAll(named.withSigns());
+        boolean isLesson = scene.options().isLesson();
+        List<TopicPartition> kept =
+                isLesson
+                        ? named.ofChapter()
+                        : model.highlight().subjects().stream()
+                                .flatMap(NamedRows::partitionOf)
+                                .filter(id -> chosen != ZoomLevel.MATRIX && all.contains(id))
+                                .limit(1)
+                                .toList();
+        boolean isSpread = brokerWidth() < NAMED_FROM;
+        List<LargeRow> heights = LargeRow.sizes(scene, isSpread, brokerWidth() >= SHARED_WIDE);
+        hasSquares =
+                chosen == ZoomLevel.LANES
+                        || (chosen == null
+                                && isSpread
+                                && needed.isEmpty()
+                                && kept.isEmpty()
+                                && !isCompact());
+        RowSizes.Room room = room(hasSquares ? LargeRow.sizes(scene, false, false) : heights);
+        boolean allFit =
+                (room.fitsWell(all.size())
+                                || (room.fits(all.size())
+                                        && (needed.isEmpty() || needed.size() >= all.size() - 1)))
+                        && (!isSpread
+                                || isCompact()
+                                || (hasSquares && brokerWidth() >= SQUARES_FROM));
+        if (chosen == null ? allFit : chosen.compareTo(ZoomLevel.LANES) >= 0) {
+            return room.with(all, 0);
+        }
+        isAllLarge = false;
+        if (!room(heights).fitsWell(Math.max(1, kept.size()))) {
+            lines = GridLine.of(model, id -> !kept.contains(id));
+        }
+        room = room(heights);
+        // A row that the user selects stays in its place, because the thin ones have left room for
+        // it.
+        return isLesson
+                ? room.with(RowSizes.ofLesson(named, room), 0)
+                : room.with(kept, scene.isExplored() ? 1 : kept.size());
+    }
+
+    private RowSizes.Room room(List<LargeRow> heights) {
+        double between =
+                IntStream.range(1, model.topics().size() + model.topicsAhead())
+                        .mapToDouble(this::before)
+                        .sum();
+        return new RowSizes.Room(
+                roomForRows() - between, lines.size() + model.scene().rowsAhead(), heights);
     }
 
     private boolean hasRacks() {
@@ -253,15 +289,19 @@ public final class GridFrame {
     }
 
     double rowsTop() {
-        return top() + (hasTwoLines() ? HEADING_OF_TWO_LINES : HEADING);
+        return top()
+                + (hasTwoLines() ? HEADING_OF_TWO_LINES : HEADING)
+                + (isCompact() ? FOOT - GAP : 0);
     }
 
     private double foot() {
         // The foot of the shared column also has the buttons of a lesson.
-        if (scene.joinsBrokers()) {
+        if (model.joinsBrokers() && !isCompact()) {
             return TALL_FOOT;
         }
-        return groupColumns() == 0 ? GAP : isTall() ? TALL_FOOT : FOOT;
+        return groupColumns() == 0
+                ? GAP
+                : isAllLarge || model.scene().options().isLesson() ? TALL_FOOT : FOOT;
     }
 
     private double roomForRows() {
@@ -271,44 +311,38 @@ public final class GridFrame {
     /// The room above the rows of a topic that is not the first one in the view.
     private double before(int topic) {
         return spans.beginAt(topic)
-                ? BETWEEN_TOPICS + foot()
-                : hasHeadings() ? BETWEEN_TOPICS : GAP;
+                ? BETWEEN_TOPICS + footBefore(topic)
+                : hasHeadings() ? FOOT - 2 : GAP;
+    }
+
+    /// That of the groups that end before a topic. A lesson keeps it also while it is empty.
+    private double footBefore(int topic) {
+        return model.scene().options().isLesson()
+                        || spans.spans().stream()
+                                .anyMatch(span ->
+                                        span.last() == topic - 1
+                                                && !span.readers().spare().isEmpty())
+                ? FOOT
+                : 2;
     }
 
     /// Whether the name of a topic stands above its rows.
     boolean hasHeadings() {
-        return !isTall() || scene.isExplored();
-    }
-
-    /// The height of a row if all are shown.
-    private double pitchOfAll() {
-        int topicCount = scene.topics().size() + scene.topicsAhead();
-        double between = IntStream.range(1, topicCount).mapToDouble(this::before).sum();
-        return Math.floor(
-                (roomForRows() - between) / Math.max(1, lines.size() + scene.rowsAhead()));
-    }
-
-    private boolean fits() {
-        return pitchOfAll() >= Needs.of(level).rowMin;
-    }
-
-    private double pitch() {
-        Needs needs = Needs.of(level);
-        return Math.clamp(
-                pitchOfAll(),
-                needs.rowMin,
-                isCompact() && level == ZoomLevel.ROWS ? PHONE_ROW : needs.rowMax);
+        return !isAllLarge || isCompact() || model.scene().isExplored();
     }
 
     /// How many rows are in view from one on, at least one.
     ///
     /// @param step 1 for downwards, -1 for upwards
     private int fitting(int from, int step) {
-        double pitch = pitch();
-        double room = roomForRows() - pitch;
+        double room = roomForRows() - sizes.pitch(lines.get(from));
         int count = 1;
         for (int i = from + step; i >= 0 && i < lines.size(); i += step) {
-            room -= pitch + (lines.get(i).isOfSameTopic(lines.get(i - step)) ? 0 : BETWEEN_TOPICS);
+            int topic = lines.get(i).topicIndex();
+            int other = lines.get(i - step).topicIndex();
+            room -=
+                    sizes.pitch(lines.get(i))
+                            + (topic == other ? 0 : before(Math.max(topic, other)));
             if (room < 0) {
                 break;
             }
@@ -319,38 +353,45 @@ public final class GridFrame {
 
     // ---- places --------------------------------------------------------------------------------
 
-    private GridFrame placed(int wantedFirst, List<TopicPartition> wanted) {
-        shown = lines.size();
-        if (!fits() && !lines.isEmpty()) {
-            int firstMax = lines.size() - fitting(lines.size() - 1, -1);
-            first = Math.clamp(wantedFirst, 0, firstMax);
-            List<Integer> at = indexes(new HashSet<>(wanted));
-            int end = first + fitting(first, 1);
-            if (!at.isEmpty() && at.stream().noneMatch(i -> first <= i && i < end)) {
-                first = Math.min(at.getFirst(), firstMax);
+    private void scroll(int wantedFirst, List<TopicPartition> wanted) {
+        if (lines.isEmpty()) {
+            return;
+        }
+        int firstMax = lines.size() - fitting(lines.size() - 1, -1);
+        first = Math.clamp(wantedFirst, 0, firstMax);
+        Map<TopicPartition, Integer> indexes = new HashMap<>();
+        for (int i = 0; i < lines.size(); i++) {
+            for (PartitionView each : lines.get(i).partitions()) {
+                indexes.put(each.id(), i);
             }
-            shown = fitting(first, 1);
         }
-        placeBrokers();
-        placeRows();
-        if (scrolls()) {
+        List<Integer> all =
+                wanted.stream().flatMap(id -> Stream.ofNullable(indexes.get(id))).toList();
+        int end = first + fitting(first, 1);
+        if (all.stream().anyMatch(at -> at < first || at >= end)) {
+            int needed = all.getFirst();
+            first =
+                    Math.min(
+                            firstMax,
+                            Math.max(Collections.min(all), needed + 1 - fitting(needed, -1)));
+        }
+        if (!spans.hidden().isEmpty()) {
             spans =
-                    GroupSpans.of(
-                            scene,
-                            columnsMax,
-                            false,
-                            topics.stream().map(TopicPlace::topic).toList());
+                    spans(
+                            lines.subList(first, first + fitting(first, 1)).stream()
+                                    .map(GridLine::topic)
+                                    .toList());
         }
-        spans.spans().forEach(this::placeGroup);
-        return this;
+        shown = fitting(first, 1);
     }
 
-    private List<Integer> indexes(Set<TopicPartition> ids) {
-        return IntStream.range(0, lines.size())
-                .filter(i ->
-                        lines.get(i).partitions().stream().anyMatch(it -> ids.contains(it.id())))
-                .boxed()
-                .toList();
+    private void place() {
+        double bottom = placeRows();
+        if (isCompact()) {
+            area = new Box(area.x(), area.y(), area.width(), bottom + foot() - area.y());
+        }
+        placeBrokers();
+        spans.spans().forEach(this::placeGroup);
     }
 
     private void placeBrokers() {
@@ -360,50 +401,64 @@ public final class GridFrame {
             boolean beginsRack = i > 0 && !rack(brokers.get(i)).equals(rack(brokers.get(i - 1)));
             x += beginsRack ? GAP : 0;
             columns.put(brokers.get(i).id(), new Box(x, top(), width, area.bottom() - top()));
-            x += scene.joinsBrokers() ? 0 : width + GAP;
+            x += model.joinsBrokers() ? 0 : width + GAP;
         }
     }
 
-    private void placeRows() {
-        double pitch = pitch();
+    /// @return the lower edge of the last one
+    private double placeRows() {
         double y = rowsTop();
         for (int i = first; i < first + shown; i++) {
             GridLine line = lines.get(i);
-            if (i == first || !line.isOfSameTopic(lines.get(i - 1))) {
-                y += i == first ? 0 : before(topics.size());
-                topics.add(new TopicPlace(line.topic(), y - FOOT / 2, new ArrayList<>()));
+            if (i == first || line.topicIndex() != lines.get(i - 1).topicIndex()) {
+                y += i == first ? 0 : before(line.topicIndex());
+                topics.add(new TopicPlace(line.topic(), y - FOOT / 2 + 1, new ArrayList<>()));
             }
-            GridRow row = new GridRow(line.partitions(), y, pitch, isTall(), scene.joinsBrokers());
+            GridRow row =
+                    new GridRow(
+                            line.partitions(),
+                            y,
+                            sizes.pitch(line),
+                            sizes.isLarge(line),
+                            sizes.parts());
             topics.getLast().rows.add(row);
             line.partitions().forEach(partition -> rows.put(partition.id(), row));
-            y += pitch;
+            y = row.bottom();
         }
+        return y;
     }
 
     private void placeGroup(GroupSpans.Span span) {
-        boolean isLast = span.last() >= scene.topics().size() - 1;
+        int above = lines.isEmpty() ? 0 : lines.get(first).topicIndex();
+        int from = Math.max(0, span.first() - above);
+        int to = Math.min(topics.size(), span.last() + 1 - above);
+        if (from >= to && !topics.isEmpty()) {
+            return;
+        }
         List<GridRow> own =
-                topics.subList(span.first(), isLast ? topics.size() : span.last() + 1).stream()
-                        .flatMap(topic -> topic.rows.stream())
-                        .toList();
-        double top = span.first() == 0 ? top() : own.getFirst().top() - BETWEEN_TOPICS + GAP / 2;
-        double bottom = isLast ? area.bottom() : own.getLast().bottom() + foot();
+                topics.subList(from, to).stream().flatMap(topic -> topic.rows.stream()).toList();
+        double top = from == 0 ? top() : own.getFirst().top() - BETWEEN_TOPICS + GAP / 2;
+        double foot = to == topics.size() ? foot() : footBefore(span.last() + 1);
+        double bottom = to == topics.size() ? area.bottom() : own.getLast().bottom() + foot;
         double x = readers().x() + span.column() * (groupWidth() + GAP);
         groups.add(
                 new GroupPlace(
                         span.readers(),
                         new Box(x, top, groupWidth(), bottom - top),
-                        (span.first() == 0 ? rowsTop() : own.getFirst().top()) - top,
+                        (from == 0 ? rowsTop() : own.getFirst().top()) - top,
                         own,
-                        new Box(x, bottom - foot(), groupWidth(), foot())));
+                        new Box(x, bottom - foot, groupWidth(), foot)));
     }
 
-    Box area() {
+    public Box area() {
         return area;
     }
 
     public ZoomLevel level() {
-        return level;
+        if (isAllLarge) {
+            return hasSquares ? ZoomLevel.LANES : ZoomLevel.RECORDS;
+        }
+        return hasDots() ? ZoomLevel.MATRIX : ZoomLevel.ROWS;
     }
 
     /// The column with the names of the rows.
@@ -446,7 +501,16 @@ public final class GridFrame {
 
     /// The place of a replica's cells.
     public Box cells(GridRow row, int broker) {
-        return row.cells(inner(column(broker)));
+        if (row.isSpread()) {
+            return row.spreadBroker() == broker
+                    ? row.cells(inner(allBrokers()))
+                    : row.band(inner(column(broker)));
+        }
+        Box cells = row.cells(inner(column(broker)));
+        return hasDots() && !row.isLarge()
+                ? new Box(
+                        Math.round(cells.centreX() - DOT / 2), cells.centreY() - DOT / 2, DOT, DOT)
+                : cells;
     }
 
     /// A column without its padding.
@@ -474,9 +538,11 @@ public final class GridFrame {
         return rows.get(id);
     }
 
-    /// The groups that have no room.
-    public List<Readers> hidden() {
-        return spans.hidden();
+    /// The groups that have no room, or whose rows are not in view.
+    public List<GridGroup> hidden() {
+        Set<String> placed =
+                groups.stream().map(place -> place.readers.name()).collect(Collectors.toSet());
+        return model.readers().stream().filter(each -> !placed.contains(each.name())).toList();
     }
 
     /// The index of the first row in view.
@@ -501,5 +567,21 @@ public final class GridFrame {
 
     public boolean scrolls() {
         return shown < lines.size();
+    }
+
+    /// How much it shows, from 0 on: all rows, the records of those that a lesson needs, these in
+    /// their columns, and a line for their marks.
+    public int detail() {
+        NamedRows named = new NamedRows(model.scene());
+        List<TopicPartition> needed =
+                Stream.concat(named.ofChapter().stream(), named.withSigns().stream()).toList();
+        return (int)
+                Stream.of(
+                                !scrolls(),
+                                sizes.large().containsAll(needed),
+                                sizes.parts().replicas() == 0,
+                                needed.isEmpty() || sizes.parts().lines().count() > 0)
+                        .takeWhile(is -> is)
+                        .count();
     }
 }

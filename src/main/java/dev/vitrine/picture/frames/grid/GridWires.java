@@ -1,25 +1,31 @@
 package dev.vitrine.picture.frames.grid;
 
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.picture.frames.parts.ClientPlaces;
+import dev.vitrine.picture.frames.parts.RecordStrip;
+import dev.vitrine.picture.frames.wires.Routes;
 import dev.vitrine.picture.logs.OffsetWindow;
+import dev.vitrine.picture.scene.ZoomLevel;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.Ink;
 import dev.vitrine.picture.shapes.Route;
 import dev.vitrine.picture.shapes.Route.Point;
 import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.TakenPlaces;
 import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.picture.signs.Placer;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 
 /// The wires of the grid, and the routes of what travels on them. A producer's wire leads to a line
 /// that joins the rows of its topic. From there a record travels along its row.
-public final class GridWires {
+public final class GridWires implements Routes {
 
     private static final double WIDTH = 2;
     private static final double GUIDE_SHARE = 0.3;
@@ -36,20 +42,27 @@ public final class GridWires {
     /// @param isRefused whether its wire ends at a barrier
     public record Writer(String name, Box card, List<String> topics, boolean isRefused) {}
 
-    private final GridScene scene;
+    private final GridModel model;
     private final GridFrame frame;
     private final List<Writer> writers;
 
-    /// By the place of a replica. Each frame asks for the routes again.
-    private final Map<Box, OffsetWindow> windows = new HashMap<>();
+    private final RowWindows windows;
+    private final ClientPlaces places;
 
-    public GridWires(GridScene scene, GridFrame frame, List<Writer> writers) {
-        this.scene = scene;
+    public GridWires(
+            GridModel model,
+            GridFrame frame,
+            RowWindows windows,
+            List<Writer> writers,
+            ClientPlaces places) {
+        this.windows = windows;
+        this.places = places;
+        this.model = model;
         this.frame = frame;
         this.writers = writers;
     }
 
-    public void draw(DrawingBuilder drawing) {
+    public void draw(DrawingBuilder drawing, Placer placer) {
         for (GridFrame.TopicPlace topic : frame.topics()) {
             boolean isWritten = false;
             for (Writer writer : writers) {
@@ -70,8 +83,8 @@ public final class GridWires {
                                 BUS));
             }
             for (GridRow row : topic.rows()) {
-                if (row.isTall() && !row.isFolded()) {
-                    lanes(drawing, row, isWritten);
+                if (row.isLarge() && !row.isFolded()) {
+                    lanes(drawing, placer, row, isWritten);
                 } else {
                     guide(drawing, row, isWritten);
                 }
@@ -118,7 +131,7 @@ public final class GridWires {
                 topic.rows().getLast().laneIn());
     }
 
-    /// A low row has one thin line, which leads the eye from its number to its readers.
+    /// A thin row has one thin line, which leads the eye from its number to its readers.
     private void guide(DrawingBuilder drawing, GridRow row, boolean isWritten) {
         double y = row.laneIn();
         if (isWritten) {
@@ -138,44 +151,63 @@ public final class GridWires {
         }
     }
 
-    private void lanes(DrawingBuilder drawing, GridRow row, boolean isWritten) {
+    private void lanes(DrawingBuilder drawing, Placer placer, GridRow row, boolean isWritten) {
         int leader = row.partition().leader();
         if (!frame.hasColumn(leader)) {
             return;
         }
-        boolean isUp = scene.isUp(leader);
+        boolean isUp = model.scene().isUp(leader);
         Box cells = frame.cells(row, leader);
         if (isWritten) {
+            Snapshot now = model.scene().snapshot();
             int target =
-                    scene.formerLeaders(row.partition())
+                    now.clients().stream()
+                            .mapToInt(each -> now.formerLeaderFor(each, row.partition()))
                             .filter(frame::hasColumn)
                             .findFirst()
                             .orElse(leader);
-            Point entry = entry(row, target);
-            List<Point> way =
-                    List.of(
-                            new Point(frame.busX(), entry.y()),
-                            entry,
-                            new Point(entry.x(), cells.y()));
+            Point turn = new Point(last(row, target, 0).centreX(), row.laneIn());
             Tint tint = isUp && target == leader ? tint(row, SHARE) : Tint.of(Ink.DANGER);
-            path(drawing, way, tint, isUp ? Shape.Dash.SOLID : Shape.Dash.DASHED);
+            path(
+                    drawing,
+                    List.of(new Point(frame.busX(), turn.y()), turn),
+                    tint,
+                    isUp ? Shape.Dash.SOLID : Shape.Dash.DASHED);
+            if (target == leader || !row.isSpread()) {
+                placer.addLast(() -> towards(drawing, placer.taken(), turn, cells.y(), tint));
+            }
         }
         double x = readersX(row);
-        if (isUp && x > 0 && row.hasSecondLine()) {
-            Point exit = exit(row, leader);
-            // An empty log has an outline, and the wire begins at its edge.
-            double top = row.partition().logEnd() == 0 ? cells.bottom() : cells.centreY();
-            List<Point> way = List.of(new Point(exit.x(), top), exit, new Point(x, exit.y()));
-            path(drawing, way, tint(row, SHARE), Shape.Dash.SOLID);
+        if (isUp && x > 0 && row.parts().lines().count() > 0) {
+
+            Point turn = new Point(last(row, leader, 0).right() + 1, row.laneOut() - 1);
+            path(
+                    drawing,
+                    List.of(turn, new Point(x, turn.y())),
+                    tint(row, SHARE),
+                    Shape.Dash.SOLID);
+            placer.addLast(
+                    () -> towards(drawing, placer.taken(), turn, cells.bottom(), tint(row, SHARE)));
         }
+    }
+
+    /// The part of a wire between its lane and the cells. It ends before the first words on its
+    /// way.
+    private static void towards(
+            DrawingBuilder drawing, TakenPlaces taken, Point turn, double goal, Tint tint) {
+        double y = goal;
+        for (Box text : taken.textsIn(Box.around(turn.x(), turn.y(), turn.x(), goal, 1))) {
+            y = goal > turn.y() ? Math.min(y, text.y()) : Math.max(y, text.bottom());
+        }
+        path(drawing, List.of(turn, new Point(turn.x(), y)), tint, Shape.Dash.SOLID);
     }
 
     /// The left edge of the last group that reads a row; 0 for none.
     private double readersX(GridRow row) {
         double x = 0;
         for (GridFrame.GroupPlace place : frame.groups()) {
-            Readers.Reading reading = place.readers().rows().get(row.partition().id());
-            Readers.Member owner = reading == null ? null : reading.owner();
+            GridGroup.Assignment assignment = place.readers().rows().get(row.partition().id());
+            GridGroup.Member owner = assignment == null ? null : assignment.owner();
             if (owner != null && owner.isHere()) {
                 x = Math.max(x, place.frame().x());
             }
@@ -184,7 +216,7 @@ public final class GridWires {
     }
 
     private Tint tint(GridRow row, double share) {
-        return Tint.mix(Ink.hue(scene.hue(row.partition().id())), share, Ink.STAGE);
+        return Tint.mix(Ink.hue(model.scene().hue(row.partition().id())), share, Ink.STAGE);
     }
 
     private static void path(DrawingBuilder drawing, List<Point> way, Tint tint, Shape.Dash dash) {
@@ -197,51 +229,60 @@ public final class GridWires {
                         dash));
     }
 
-    /// Where a record leaves its lane for a broker's cells. It travels only that far, so that it
-    /// covers no cell.
-    private Point entry(GridRow row, int broker) {
-        return new Point(frame.cells(row, broker).x() + INSET, row.laneIn());
-    }
-
-    /// Where a record enters the lane of the readers: behind the last one of the log.
-    private Point exit(GridRow row, int broker) {
+    /// The place of the last record of a broker's log, or of one of the next records, as far as the
+    /// row has places.
+    private Box last(GridRow row, int broker, int after) {
         Box cells = frame.cells(row, broker);
-        if (!row.isTall()) {
-            return new Point(cells.right() + INSET, row.laneOut());
+        if (!row.isLarge()) {
+            return new Box(cells.x(), cells.y(), 0, cells.height());
         }
-        OffsetWindow window =
-                windows.computeIfAbsent(
-                        cells, _ -> new RowWindows(scene, frame.level()).of(row, cells));
-        long end = Math.clamp(row.partition().logEnd(), window.from() + 1, window.to());
-        return new Point(window.x(end), row.laneOut());
+        OffsetWindow window = windows.of(row, cells);
+        ReplicaView log = row.partition().log(broker);
+        long offset =
+                Math.clamp(
+                        (log == null ? 0 : log.logEndOffset()) - 1 + after,
+                        window.from(),
+                        window.to() - 1);
+        return new Box(window.x(offset), cells.y(), window.cellWidth(), cells.height());
     }
 
-    /// The part of a tall row's lane that lies before the brokers; null for another row.
+    /// The part of a large row's lane that lies before the brokers; null for another row.
     public @Nullable Box entrance(TopicPartition id, double height) {
         GridRow row = frame.row(id);
         double x = frame.busX();
-        return row == null || !row.isTall()
+        return row == null || !row.isLarge()
                 ? null
                 : new Box(x, row.laneIn() - height / 2, frame.allBrokers().x() - x, height);
     }
 
-    /// From a producer to a broker; null if the row is not in view. The records of a consumer that
-    /// writes come from the right.
-    public @Nullable Route written(String client, int broker, TopicPartition id) {
+    /// The records of a consumer that writes come from the right.
+    @Override
+    public @Nullable Route ofRecords(String client, int broker, boolean writes, TopicPartition id) {
         GridRow row = frame.row(id);
         if (row == null || !frame.hasColumn(broker)) {
             return null;
         }
-        return Route.through(fromProducer(client, id, entry(row, broker)));
+        if (!writes) {
+            return read(client, broker, row);
+        }
+        Box place = last(row, broker, 1);
+        List<Point> way = fromProducer(client, id, new Point(place.right(), row.laneIn()));
+        if (row.isLarge()) {
+            way.add(new Point(place.right(), place.centreY()));
+        }
+        return Route.through(way);
     }
 
-    /// From a broker to a producer, in the lane below the cells; null if the row is not in view.
-    public @Nullable Route answered(String client, int broker, TopicPartition id) {
+    @Override
+    public @Nullable Route ofAnswers(String client, int broker, TopicPartition id) {
         GridRow row = frame.row(id);
         return row == null || !frame.hasColumn(broker)
                 ? null
                 : Route.through(
-                        fromProducer(client, id, new Point(entry(row, broker).x(), row.laneOut()))
+                        fromProducer(
+                                        client,
+                                        id,
+                                        new Point(frame.cells(row, broker).x(), row.laneOut()))
                                 .reversed());
     }
 
@@ -259,33 +300,52 @@ public final class GridWires {
         return way;
     }
 
-    /// From a broker to the column of a consumer; null if the row or the consumer is not in view.
-    public @Nullable Route read(String client, int broker, TopicPartition id) {
-        GridRow row = frame.row(id);
-        for (GridFrame.GroupPlace place : frame.groups()) {
-            if (row != null
-                    && frame.hasColumn(broker)
-                    && place.readers().clients().contains(client)) {
-                return Route.through(
-                        List.of(exit(row, broker), new Point(place.frame().x(), row.laneOut())));
-            }
+    private @Nullable Route read(String client, int broker, GridRow row) {
+        Point start =
+                new Point(
+                        row.isLarge() ? last(row, broker, 0).x() : frame.cells(row, broker).right(),
+                        row.laneOut());
+        Box below = places.reader(client);
+        if (below != null) {
+            double x = frame.area().right() - 2 * GridFrame.BUS;
+            return Route.through(List.of(start, new Point(x, start.y()), new Point(x, below.y())));
         }
-        return null;
+        return frame.groups().stream()
+                .filter(place -> place.readers().clients().contains(client))
+                .findFirst()
+                .map(place ->
+                        Route.through(List.of(start, new Point(place.frame().x(), start.y()))))
+                .orElse(null);
     }
 
-    /// From a leader to a follower, below the cells; null if the row is not in view.
-    public @Nullable Route copied(int leader, int follower, TopicPartition id) {
+    /// Their lane lies right below the cells.
+    @Override
+    public @Nullable Route ofCopies(int leader, int follower, TopicPartition id) {
         GridRow row = frame.row(id);
         if (row == null
                 || !frame.hasColumn(leader)
                 || !frame.hasColumn(follower)
-                || scene.joinsBrokers()) {
+                || model.joinsBrokers()) {
             return null;
         }
-        double y = row.laneOut();
+        Box from = last(row, leader, 0);
+        Box to = last(row, follower, 1);
+        double y = to.bottom() + (row.isLarge() ? RecordStrip.HEIGHT / 2 : 0);
+        boolean goesRight = from.x() < to.x();
         return Route.through(
                 List.of(
-                        new Point(frame.column(leader).centreX(), y),
-                        new Point(frame.column(follower).centreX(), y)));
+                        new Point(goesRight ? from.x() : from.right(), y),
+                        new Point(goesRight ? to.right() : to.x(), y)));
+    }
+
+    @Override
+    public boolean hasNamedCells(TopicPartition id) {
+        GridRow row = frame.row(id);
+        return row != null && row.isLarge() && frame.level() != ZoomLevel.LANES;
+    }
+
+    @Override
+    public boolean hasCopyLanes() {
+        return true;
     }
 }

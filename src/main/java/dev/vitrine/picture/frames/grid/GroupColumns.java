@@ -4,8 +4,9 @@ import static dev.vitrine.picture.shapes.NumberFormats.grouped;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Sign;
-import dev.vitrine.picture.frames.grid.Readers.Member;
-import dev.vitrine.picture.frames.grid.Readers.Reading;
+import dev.vitrine.picture.frames.grid.GridGroup.Assignment;
+import dev.vitrine.picture.frames.grid.GridGroup.Member;
+import dev.vitrine.picture.frames.parts.CardPart;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.DrawnElement;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,8 +37,15 @@ final class GroupColumns {
     private static final double PADDING = 6;
     private static final double RADIUS = 8;
     private static final double LINE = DrawingBuilder.PILL_HEIGHT;
+
+    /// From one place for a line on a card to the next.
+    private static final double STEP = 9;
+
     private static final double WASH = 0.05;
     private static final double SPARE_WIDTH_MIN = 64;
+
+    /// What a thin row keeps free for its lag.
+    private static final double LAG_WIDTH = 44;
 
     /// The share of a line that a name may take beside a note.
     private static final double NAME_SHARE = 0.58;
@@ -46,7 +55,6 @@ final class GroupColumns {
     private final GridFrame frame;
     private final DrawingBuilder drawing;
     private final Placer placer;
-    private final LagBars bars;
 
     /// How many cards each member has so far, by the id of its element.
     private final Map<String, Integer> cards = new LinkedHashMap<>();
@@ -55,7 +63,6 @@ final class GroupColumns {
         this.frame = grid.frame();
         this.drawing = grid.above();
         this.placer = grid.placer();
-        this.bars = new LagBars(grid);
     }
 
     void draw() {
@@ -63,7 +70,7 @@ final class GroupColumns {
     }
 
     private void group(GridFrame.GroupPlace place) {
-        Readers group = place.readers();
+        GridGroup group = place.readers();
         Tint on = Tint.mix(group.ink(), WASH, Ink.STAGE);
         Tint edge =
                 group.isSelected() ? Tint.of(Ink.ACCENT) : Tint.mix(group.ink(), 0.5, Ink.STAGE);
@@ -77,33 +84,31 @@ final class GroupColumns {
                         Shape.Dash.SOLID));
         drawing.add(group.element().at(place.frame()));
         head(place, on);
-        List<GridRow> run = new ArrayList<>();
+        List<List<GridRow>> runs = new ArrayList<>();
         for (GridRow row : place.rows()) {
-            if (!run.isEmpty() && !continues(group, run.getLast(), row)) {
-                run(place, run);
-                run.clear();
-            }
-            if (reading(group, row) != null) {
-                run.add(row);
+            if (!runs.isEmpty() && continues(group, runs.getLast().getLast(), row)) {
+                runs.getLast().add(row);
+            } else if (assignment(group, row) != null) {
+                runs.add(new ArrayList<>(List.of(row)));
             }
         }
-        if (!run.isEmpty()) {
-            run(place, run);
-        }
+        // A member has its details on its tallest card.
+        runs.sort(Comparator.comparingDouble(run -> run.getFirst().top() - run.getLast().bottom()));
+        runs.forEach(run -> run(place, run));
         spare(group, group.spare(), inner(place.foot()), on);
     }
 
-    private static @Nullable Reading reading(Readers group, GridRow row) {
+    private static @Nullable Assignment assignment(GridGroup group, GridRow row) {
         return row.isFolded() ? null : group.rows().get(row.partition().id());
     }
 
-    private static boolean continues(Readers group, GridRow before, GridRow row) {
-        Reading one = reading(group, before);
-        Reading next = reading(group, row);
+    private static boolean continues(GridGroup group, GridRow before, GridRow row) {
+        Assignment one = assignment(group, before);
+        Assignment next = assignment(group, row);
         return one != null
                 && next != null
                 && before.bottom() == row.top()
-                && Objects.equals(one.owner(), next.owner());
+                && ownerOf(one).equals(ownerOf(next));
     }
 
     private static Box inner(Box box) {
@@ -111,7 +116,7 @@ final class GroupColumns {
     }
 
     private void head(GridFrame.GroupPlace place, Tint on) {
-        Readers group = place.readers();
+        GridGroup group = place.readers();
         Box inner = inner(inner(place.frame()));
         boolean hasTwoLines = place.head() >= 2 * LINE + PADDING / 2;
         double top = inner.y() + (place.head() - (hasTwoLines ? 2 : 1) * LINE) / 2;
@@ -136,71 +141,110 @@ final class GroupColumns {
 
     /// Neighbouring rows with the same owner.
     private void run(GridFrame.GroupPlace place, List<GridRow> rows) {
-        Readers group = place.readers();
+        GridGroup group = place.readers();
         GridRow first = rows.getFirst();
         Box column = inner(place.frame());
-        double air = first.isTall() ? 2 : first.height() > LINE ? 1 : 0;
-        double height = rows.getLast().bottom() - first.top();
-        Box card = new Box(column.x(), first.top() + air, column.width(), height - 2 * air);
+        double top = first.top() + margin(first);
+        Box card =
+                new Box(
+                        column.x(),
+                        top,
+                        column.width(),
+                        rows.getLast().bottom() - margin(rows.getLast()) - top);
         Box inner = inner(card);
-        Reading reading = Objects.requireNonNull(reading(group, first));
-        Member owner = reading.owner();
-        Box line = first.isTall() ? first.words(inner) : first.cells(inner);
+        Member owner = Objects.requireNonNull(assignment(group, first)).owner();
         Tint on = owner == null ? Tint.mix(Ink.WARNING, 2 * WASH, Ink.CARD) : CARD;
-        List<Place> places = new ArrayList<>();
-        List<Note> notes = List.of();
+        Box line =
+                first.isLarge()
+                        ? new Box(inner.x(), card.y() + 2, inner.width(), LINE)
+                        : first.cells(inner);
+        List<Place> free = new ArrayList<>();
+        for (double y = line.bottom(); y + LINE - 2 <= card.bottom(); y += STEP) {
+            free.add(Place.leftIn(new Box(inner.x(), y, inner.width(), LINE - 2), on));
+        }
+        boolean hasDetails = owner != null && card(owner, group.ink(), card);
         if (owner == null) {
             drawing.add(
                     new Shape.Plate(card, RADIUS, on, Tint.of(Ink.WARNING), 1, Shape.Dash.DASHED));
-        } else {
-            boolean isFirst = card(owner, group.ink(), card);
-            TextStyle style = first.isTall() ? TextStyle.TITLE : TextStyle.SMALL_STRONG;
-            boolean sharesLine =
-                    isFirst
-                            && rows.size() == 1
-                            && owner.notes().stream()
-                                    .anyMatch(note -> note.look() != Note.Look.QUIET);
-            double room =
-                    first.isTall()
-                            ? line.width() * (sharesLine ? NAME_SHARE : 1)
-                            : inner.width() - bars.lowWidth(inner);
-            String name = drawing.fitName(owner.name(), room, style);
-            write(line, name, style, ink(owner), on);
-            if (isFirst && first.isTall()) {
-                line = button(owner, line, drawing.width(name, style));
-            }
-            places.add(Place.rightIn(first.isTall() ? line : beforeLag(line), on));
-            for (GridRow row : rows) {
-                places.addAll(freeLines(row, inner, on));
-            }
-            notes = isFirst ? owner.notes() : notes;
         }
         for (GridRow row : rows) {
-            Reading own = Objects.requireNonNull(reading(group, row));
-            if (owner != null && !owner.isHere() && own.unowned().isNamed()) {
-                // A crashed member keeps its rows until its session ends.
-                if (row.equals(rows.getLast())) {
-                    placer.add(own.unowned(), freeLines(row, inner, on));
-                } else {
-                    drawing.add(own.unowned().element("", row.cells(inner)));
-                }
-            } else if (owner == null) {
-                Box words = row.isTall() ? row.words(inner) : beforeLag(row.cells(inner));
-                if (row.top() == first.top()) {
-                    placer.add(own.unowned(), List.of(Place.leftIn(words, on)));
-                } else if (own.unowned().isNamed()) {
-                    drawing.add(own.unowned().element("", row.cells(inner)));
-                }
+            Assignment own = Objects.requireNonNull(assignment(group, row));
+            // A crashed member keeps its rows until its session ends.
+            boolean isUnread = owner == null || (!owner.isHere() && own.unowned().isNamed());
+            if (isUnread && row.top() == first.top()) {
+                placer.add(
+                        own.unowned(),
+                        Stream.concat(Stream.of(Place.leftIn(line, on)), free.stream()).toList());
+            } else if (isUnread && own.unowned().isNamed()) {
+                drawing.add(own.unowned().element("", row.cells(inner)));
             }
-            bars.draw(group, own, row, inner, on);
-            List<Place> free = new ArrayList<>(freeLines(row, inner, on));
-            if (row.isTall() && own.lag() == 0) {
-                free.add(Place.rightIn(row.cells(inner), on));
-            }
-            (row.isTall() ? own.besideLog() : own.notes()).forEach(note -> placer.add(note, free));
+            List<Place> inRow =
+                    Stream.concat(
+                                    Stream.of(Place.rightIn(row.lastLine(inner), on)),
+                                    free.reversed().stream()
+                                            .filter(it ->
+                                                    it.line().y() >= row.top()
+                                                            && it.line().bottom() <= row.bottom()))
+                            .toList();
+            own.notes().forEach(note -> placer.add(note, inRow));
         }
-        // After the lags, which matter more.
-        notes.forEach(note -> placer.add(note, places));
+        if (owner == null) {
+            return;
+        }
+        TextStyle style = first.isLarge() ? TextStyle.TITLE : TextStyle.SMALL_STRONG;
+        String name =
+                drawing.fitName(
+                        owner.name(), line.width() - (first.isLarge() ? 0 : LAG_WIDTH), style);
+        write(line, name, style, ink(owner), on);
+        if (hasDetails) {
+            details(
+                    owner,
+                    first.isLarge() ? button(owner, line, drawing.width(name, style)) : line,
+                    card,
+                    free);
+        }
+    }
+
+    /// A part of the card stands where it has room. Otherwise its note does.
+    ///
+    /// @param title the line of the name
+    /// @param free the lines below it
+    private void details(Member member, Box title, Box card, List<Place> free) {
+        Map<String, CardPart> parts = new HashMap<>();
+        member.parts()
+                .apply(card.width() + PADDING)
+                .forEach(part -> part.note().ifPresent(note -> parts.put(note.id(), part)));
+        for (Note note : member.notes()) {
+            CardPart part = parts.get(note.id());
+            List<Place> places = new ArrayList<>(free);
+            places.add(
+                    note.meaning().sign() == Sign.STATE ? 0 : places.size(),
+                    Place.rightIn(title, CARD));
+            placer.add(
+                    note.isNamed(),
+                    () -> {
+                        if (part == null || !draw(part, card, free)) {
+                            placer.add(note, places);
+                        }
+                    });
+        }
+    }
+
+    private boolean draw(CardPart part, Box card, List<Place> free) {
+        for (Place place : free) {
+            Box area =
+                    new Box(
+                            place.line().x(),
+                            place.line().y(),
+                            place.line().width(),
+                            part.height());
+            if (card.contains(area) && placer.taken().in(area).isEmpty()) {
+                part.draw(drawing, area, CARD);
+                placer.taken().reserve(area);
+                return true;
+            }
+        }
+        return false;
     }
 
     /// It never takes the room of the name. The inspector has the same button.
@@ -223,23 +267,6 @@ final class GroupColumns {
         return new Box(line.x(), line.y(), line.width() - LINE - PADDING, line.height());
     }
 
-    /// The lag of a low row never gives way.
-    private Box beforeLag(Box line) {
-        return new Box(line.x(), line.y(), line.width() - bars.lowWidth(line), line.height());
-    }
-
-    private List<Place> freeLines(GridRow row, Box inner, Tint on) {
-        if (!row.isTall()) {
-            return Stream.concat(row.lineBelow(inner), Stream.of(beforeLag(row.cells(inner))))
-                    .map(line -> Place.leftIn(line, on))
-                    .toList();
-        }
-        Place words = Place.leftIn(row.words(inner), on);
-        return row.hasSecondLine()
-                ? List.of(Place.leftIn(row.secondLine(inner), on), words)
-                : List.of(words);
-    }
-
     private static Ink ink(Member member) {
         return member.isHere() ? Ink.TEXT : Ink.MUTED;
     }
@@ -258,7 +285,7 @@ final class GroupColumns {
 
     /// Side by side, or with long names one below the other. The last place counts those that have
     /// no room.
-    private void spare(Readers group, List<Member> byRank, Box foot, Tint on) {
+    private void spare(GridGroup group, List<Member> byRank, Box foot, Tint on) {
         if (byRank.isEmpty()) {
             return;
         }
@@ -363,5 +390,15 @@ final class GroupColumns {
     private void write(Box line, String text, TextStyle style, Ink ink, Tint on) {
         Shape.Label label = drawing.line(line.x(), line.centreY(), text, style, Tint.of(ink), on);
         drawing.add(label);
+    }
+
+    private static String ownerOf(Assignment assignment) {
+        return assignment.owner() == null
+                ? ""
+                : assignment.owner().element().id() + assignment.owner().name();
+    }
+
+    private static double margin(GridRow row) {
+        return row.isLarge() ? 2 : row.height() > LINE ? 1 : 0;
     }
 }

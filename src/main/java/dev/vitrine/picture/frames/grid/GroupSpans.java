@@ -10,40 +10,40 @@ import java.util.stream.IntStream;
 /// Which group has which column. Groups of different topics can share one, as in a pipeline.
 ///
 /// @param hidden those without a column
-record GroupSpans(List<Span> spans, int columns, List<Readers> hidden) {
+record GroupSpans(List<Span> spans, int columns, List<GridGroup> hidden) {
 
     /// @param first the index of the first topic that its frame covers
     /// @param last that of the last one
-    record Span(Readers readers, int column, int first, int last) {}
+    record Span(GridGroup readers, int column, int first, int last) {}
 
     /// @param inView the groups that read these topics keep their columns longest
-    static GroupSpans of(GridScene scene, int columnsMax, boolean shares, List<TopicView> inView) {
-        List<Readers> kept = new ArrayList<>(scene.readers());
-        List<Readers> hidden = new ArrayList<>();
-        List<Readers> byRank = new ArrayList<>(kept);
+    static GroupSpans of(GridModel model, int columnsMax, boolean shares, List<TopicView> inView) {
+        List<GridGroup> kept = new ArrayList<>(model.readers());
+        List<GridGroup> hidden = new ArrayList<>();
+        List<GridGroup> byRank = new ArrayList<>(kept);
         byRank.sort(
-                Comparator.comparing((Readers each) ->
+                Comparator.comparing((GridGroup each) ->
                                 each.isSelected() || inView.stream().anyMatch(each::reads))
-                        .thenComparingInt(Readers::rank)
+                        .thenComparingInt(GridGroup::rank)
                         .reversed());
-        int most = columnsMax * (shares ? Math.max(1, scene.topics().size()) : 1);
+        int most = columnsMax * (shares ? Math.max(1, model.topics().size()) : 1);
         while (true) {
             if (kept.size() <= most) {
-                List<List<Span>> columns = columns(scene.topics(), kept, shares);
+                List<List<Span>> columns = columns(model.topics(), kept, shares);
                 if (columns.size() <= columnsMax) {
-                    return new GroupSpans(stretched(columns, scene), columns.size(), hidden);
+                    return new GroupSpans(stretched(columns, model), columns.size(), hidden);
                 }
             }
-            Readers least = byRank.removeLast();
+            GridGroup least = byRank.removeLast();
             kept.remove(least);
             hidden.addFirst(least);
         }
     }
 
     private static List<List<Span>> columns(
-            List<TopicView> topics, List<Readers> groups, boolean shares) {
+            List<TopicView> topics, List<GridGroup> groups, boolean shares) {
         List<List<Span>> columns = new ArrayList<>();
-        for (Readers group : groups) {
+        for (GridGroup group : groups) {
             List<Integer> read =
                     IntStream.range(0, topics.size())
                             .filter(i -> shares && group.reads(topics.get(i)))
@@ -66,13 +66,13 @@ record GroupSpans(List<Span> spans, int columns, List<Readers> hidden) {
     }
 
     /// The frames of a column fill it from top to bottom.
-    private static List<Span> stretched(List<List<Span>> columns, GridScene scene) {
+    private static List<Span> stretched(List<List<Span>> columns, GridModel model) {
         List<Span> all = new ArrayList<>();
         for (List<Span> column : columns) {
             column.sort(Comparator.comparingInt(Span::first));
             for (int i = 0; i < column.size(); i++) {
                 Span span = column.get(i);
-                int next = i + 1 < column.size() ? column.get(i + 1).first : scene.topics().size();
+                int next = i + 1 < column.size() ? column.get(i + 1).first : model.topics().size();
                 all.add(new Span(span.readers, span.column, i == 0 ? 0 : span.first, next - 1));
             }
         }

@@ -3,107 +3,97 @@ package dev.vitrine.picture.frames.grid;
 import static dev.vitrine.picture.shapes.NumberFormats.grouped;
 import static dev.vitrine.text.Texts.say;
 
-import dev.vitrine.event.TopicPartition;
 import dev.vitrine.lesson.Sign;
-import dev.vitrine.picture.logs.Cell;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.picture.frames.cards.CardRows;
 import dev.vitrine.picture.logs.CellOptions;
 import dev.vitrine.picture.logs.Detail;
 import dev.vitrine.picture.logs.LogDrawing;
-import dev.vitrine.picture.logs.LogElements;
 import dev.vitrine.picture.logs.LogTrack;
 import dev.vitrine.picture.logs.OffsetWindow;
 import dev.vitrine.picture.logs.ReplicaRole;
 import dev.vitrine.picture.logs.Signs;
-import dev.vitrine.picture.scene.ZoomLevel;
+import dev.vitrine.picture.scene.Replication;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.Ink;
-import dev.vitrine.picture.shapes.Palette;
+import dev.vitrine.picture.shapes.RecordHighlight;
 import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.shapes.TextStyle;
 import dev.vitrine.picture.shapes.Tint;
-import dev.vitrine.picture.signs.Anchor;
-import dev.vitrine.picture.signs.LogSite;
+import dev.vitrine.picture.signs.LogLines;
 import dev.vitrine.picture.signs.Note;
 import dev.vitrine.picture.signs.Place;
 import dev.vitrine.picture.signs.Placer;
+import dev.vitrine.picture.signs.marks.EmptyDisk;
+import dev.vitrine.picture.signs.marks.LogMarks;
+import dev.vitrine.picture.signs.marks.LogSlot;
+import dev.vitrine.picture.signs.rules.RoleRule;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.projection.snapshot.Subject;
 
-import org.jspecify.annotations.Nullable;
-
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
-/// Draws a replica where its row meets its broker's column: named records, plain records, the end
-/// of its log, or a dot. The leader is the strong one of a row.
+/// Draws a replica where its row meets its broker's column. The leader is the strong one of a row.
 final class ReplicaCells {
-
     private static final double SQUARE_HEIGHT = 24;
     private static final double RADIUS = 5;
     private static final double AIR = 5;
-    private static final double DOT = 14;
 
-    /// About what the word for the leader takes of its line, with the air around it.
-    private static final double ROLE_WIDTH = 72;
-
-    /// From this width on, a low row has records beside the end of its log.
-    private static final double RECORDS_BESIDE_FROM = 300;
-
-    private static final double END_WIDTH = 110;
-
-    /// The share of the hue for text in a leader's cell, as in its records.
-    private static final double DEEP = 0.65;
-
-    private final GridScene scene;
+    private final Grid grid;
+    private final GridModel model;
     private final GridFrame frame;
     private final DrawingBuilder drawing;
-    private final Palette palette;
     private final Placer placer;
+    private final RowWindows windows;
+    private final ThinLogs thin;
 
-    ReplicaCells(Grid grid) {
-        this.scene = grid.scene();
+    ReplicaCells(Grid grid, RowWindows windows) {
+        this.grid = grid;
+        this.model = grid.model();
         this.frame = grid.frame();
         this.drawing = grid.above();
-        this.palette = grid.palette();
         this.placer = grid.placer();
+        this.windows = windows;
+        this.thin = new ThinLogs(grid, windows);
     }
 
     void draw(GridRow row, NodeView node) {
         Box cells = frame.cells(row, node.id());
-        if (row.isFolded()) {
-            if (!scene.joinsBrokers()) {
-                folded(row, node, cells);
-            }
-            return;
-        }
         PartitionView partition = row.partition();
-        if (!scene.shows(node.id(), partition)) {
+        if (row.isFolded() && !model.joinsBrokers() && !frame.isCompact()) {
+            folded(row, node, cells);
+        }
+        if (row.isFolded() || !model.shows(node.id(), partition)) {
             return;
         }
-        TopicPartition id = partition.id();
-        if (frame.level() == ZoomLevel.MATRIX) {
-            cells =
-                    new Box(
-                            Math.round(cells.centreX() - DOT / 2),
-                            cells.centreY() - DOT / 2,
-                            DOT,
-                            DOT);
+        boolean isInBand = row.isSpread() && row.spreadBroker() != node.id();
+        Box column = GridFrame.inner(frame.column(node.id()));
+        Box whole =
+                row.isSpread()
+                        ? row.band(column).union(row.belowBand(column))
+                        : row.isLarge() ? cells.union(row.words(cells)) : cells;
+        if (row.isSpread() && !isInBand) {
+            panel(row, node);
         }
-        Box whole = row.isTall() ? cells.union(row.words(cells)) : cells;
-        if (scene.isSelected(new Subject.OfReplica(id.topic(), id.partition(), node.id()))) {
-            Tint edge = Tint.of(Ink.ACCENT);
-            drawing.add(
-                    new Shape.Plate(
-                            whole.inset(-2), RADIUS + 2, null, edge, 1.5, Shape.Dash.SOLID));
+        if (model.isSelected(new Replication(model.scene(), partition).replica(node.id()))) {
+            Box ring = cells.inset(-2);
+            placer.addLast(() ->
+                    drawing.add(
+                            new Shape.Plate(
+                                    ring,
+                                    RADIUS + 2,
+                                    null,
+                                    Tint.of(Ink.ACCENT),
+                                    1.5,
+                                    Shape.Dash.SOLID)));
         }
         Signs signs = new Signs();
         ReplicaRole role = ReplicaRole.of(node, partition);
@@ -122,117 +112,192 @@ final class ReplicaCells {
         }
         // The elements of records lie on top of the replica's.
         int below = drawing.elementCount();
-        if (row.isTall()) {
-            records(row, node, cells, signs);
-        } else if (frame.level() == ZoomLevel.ROWS && cells.width() >= RECORDS_BESIDE_FROM) {
-            end(node, partition, role, new Box(cells.x(), cells.y(), END_WIDTH, cells.height()));
-            double x = cells.x() + END_WIDTH + 2 * AIR;
-            Box rest = new Box(x, cells.y(), cells.right() - x, cells.height());
-            log(node, row, new RowWindows(scene, frame.level()).of(row, rest), rest, signs);
+        if (isInBand) {
+            records(row, node, row.belowBand(cells), LogLines.NONE, signs);
+        } else if (row.isLarge()) {
+            records(row, node, row.words(cells), row.parts().lines(), signs);
         } else {
-            end(node, partition, role, cells);
+            thin.draw(row, node, signs);
         }
-        drawing.add(below, scene.element(node, partition, signs, whole));
+        drawing.add(below, CardRows.element(node, partition, signs, whole));
     }
 
-    // ---- tall rows -----------------------------------------------------------------------------
-
-    private void records(GridRow row, NodeView node, Box cells, Signs signs) {
-        PartitionView partition = row.partition();
+    /// The background of a leader's log that lies across all columns. Its tab stands in the
+    /// leader's column, with small cells like the followers'.
+    private void panel(GridRow row, NodeView node) {
+        Box all = frame.allBrokers();
+        Box panel =
+                new Box(
+                        all.x() + 2,
+                        row.laneIn(),
+                        all.width() - 4,
+                        row.laneOut() - row.laneIn() + 1);
+        Box band = row.band(GridFrame.inner(frame.column(node.id())));
+        Box tab =
+                new Box(
+                        band.x() - 3,
+                        band.y() - 3,
+                        band.width() + 6,
+                        panel.y() - band.y() + 3 + RADIUS);
         Tint on = Grid.ground(node);
-        OffsetWindow window = new RowWindows(scene, frame.level()).of(row, cells);
+        Tint edge =
+                Tint.of(
+                        node.isUp()
+                                ? Ink.hue(model.scene().hue(row.partition().id()))
+                                : Ink.DEAD_BORDER);
+        drawing.add(new Shape.Plate(panel, RADIUS, on, edge, 1, Shape.Dash.SOLID));
+        drawing.add(
+                new Shape.Path(
+                        List.of(tab.x(), tab.x(), tab.right(), tab.right()),
+                        List.of(panel.y(), tab.y(), tab.y(), panel.y()),
+                        1,
+                        edge,
+                        Shape.Dash.SOLID));
+        ReplicaView log = row.partition().log(node.id());
+        if (log != null) {
+            OffsetWindow window = windows.of(row, band);
+            new LogDrawing(
+                            grid.logs().briefRow(node, row.partition(), log, window),
+                            new LogTrack(drawing, grid.palette(), band, window, on, new Signs()))
+                    .draw(RecordHighlight.NONE);
+        }
+        drawing.add(
+                new DrawnElement(
+                        "log-" + row.partition().id(),
+                        DrawnElement.Role.PARTITION,
+                        row.partition().id().toString(),
+                        "",
+                        "",
+                        panel,
+                        new Replication(model.scene(), row.partition()).subject()));
+    }
+
+    private void records(GridRow row, NodeView node, Box words, LogLines lines, Signs signs) {
+        PartitionView partition = row.partition();
+        Box cells = frame.cells(row, node.id());
+        Tint on = Grid.ground(node);
+        Replication replication = new Replication(model.scene(), partition);
+        Optional<Note> role =
+                new RoleRule(replication).news(node).filter(_ -> !model.joinsBrokers());
+        List<Place> ofRole =
+                Stream.of(
+                                row.isSpread()
+                                        ? row.belowBand(GridFrame.inner(frame.column(node.id())))
+                                        : words,
+                                words)
+                        .map(line -> Place.leftIn(line, on))
+                        .toList();
         ReplicaView log = partition.log(node.id());
-        LogDrawing drawn = log(node, row, window, cells, signs);
-        List<Cell> shown = drawn == null ? List.of() : drawn.row().cells(window);
-        boolean hasOffsetsBelow = row.hasSecondLine() && tab(row, window) == 0;
-        if (drawn != null && partition.leader() == node.id() && hasOffsetsBelow) {
-            new RowOffsets(scene, placer, drawn).below(row.secondLine(cells));
+        if (log == null) {
+            if (node.faults().wiped()) {
+                EmptyDisk.draw(drawing, replication, node.id(), cells);
+            } else {
+                noRecords(node, cells);
+            }
+            Stream.concat(
+                            role.stream(),
+                            model.rules().ofReplica(partition, node.id(), null, List.of()).stream())
+                    .forEach(note -> placer.add(note, ofRole));
+            return;
         }
-        if (drawn != null && partition.leader() == node.id()) {
-            scene.offerAnswers(drawn, placer.taken());
-        }
-        if (log != null
-                && log.logEndOffset() > log.logStartOffset()
-                && window.detail() == Detail.NAMED
+        OffsetWindow window = windows.of(row, cells);
+        boolean isNamed = window.detail() == Detail.NAMED;
+        double height = isNamed ? cells.height() : Math.min(SQUARE_HEIGHT, cells.height());
+        Box box = new Box(cells.x(), cells.bottom() - height, cells.width(), height);
+        Box segments =
+                isNamed
+                                && windows.hasSegments()
+                                && partition.leader() == node.id()
+                                && !log.segments().isEmpty()
+                        ? new Box(
+                                cells.x(),
+                                words.y() - 1,
+                                cells.width(),
+                                cells.bottom() + lines.offsets() + 3 - words.y())
+                        : null;
+        CellOptions options = windows.options(row, cells, window);
+        LogDrawing drawn =
+                grid.logs()
+                        .drawBriefly(
+                                node,
+                                partition,
+                                log,
+                                new LogTrack(
+                                        drawing,
+                                        grid.palette(),
+                                        box,
+                                        segments == null ? window : window.brokenAt(log.segments()),
+                                        on,
+                                        signs),
+                                lines,
+                                segments,
+                                options);
+        boolean seemsEmpty = drawn.row().cells(window).isEmpty();
+        if (log.logEndOffset() > log.logStartOffset()
+                && isNamed
                 && window.from() > log.logStartOffset()) {
             moreRecords(cells.x() - 2, cells.centreY(), -1);
         }
-        if (log != null && window.to() < log.logEndOffset()) {
+        if (window.to() < log.logEndOffset()) {
             moreRecords(cells.right() + 2, cells.centreY(), 1);
         }
-        if (shown.isEmpty()) {
+        if (seemsEmpty) {
             noRecords(node, cells);
         }
-        // What is true of the only replica is true of the partition, and may stand at its name.
-        List<Box> names =
-                partition.replicas().size() == 1
-                        ? List.of(row.words(cells), row.secondLine(frame.labels()))
-                        : List.of(row.words(cells));
-        List<Note> notes = scene.notes(node, partition, drawn == null ? null : drawn.row(), shown);
-        // The word for the leader gives way only to what a text says of the records below it.
-        boolean isLineNeeded =
-                !row.hasThirdLine()
-                        && notes.stream().anyMatch(note -> isAtFirstCells(note, window, cells));
-        for (Note note : notes) {
-            if (isLineNeeded && note.meaning().sign() == Sign.LEADER && !note.isNamed()) {
-                continue;
-            }
-            if (drawn == null) {
-                placer.add(note, List.of(Place.leftIn(names.getFirst(), on)));
-            } else {
-                new LogSite(
-                                drawn,
-                                names,
-                                row.lines(cells),
-                                hasOffsetsBelow ? Map.of() : linesOfGroups(row, cells))
-                        .add(
+        // Without lines below the cells, the marks need the line of the role.
+        role.filter(_ -> lines.count() > 0)
+                .ifPresent(note ->
+                        placer.add(
+                                note.named(note.isNamed() || partition.leader() == node.id()),
+                                ofRole));
+        LogSlot slot =
+                new LogMarks(
+                                model.scene(),
+                                model.contents(),
                                 placer,
-                                note.named(note.isNamed() || note.meaning().sign() == Sign.LEADER));
-            }
-        }
-        if (log != null
-                && shown.isEmpty()
+                                frame.isCompact() ? Set.of() : Set.of(Sign.NOBODY_READS))
+                        .add(partition, drawn, List.of(words), lines);
+        role.filter(_ -> lines.count() == 0).ifPresent(note -> placer.add(note, ofRole));
+        if (seemsEmpty
                 && log.logEndOffset() > log.logStartOffset()
                 && log.logEndOffset() >= partition.logEnd()) {
             outOfView(log, middleOf(cells), on);
         }
         // A running follower has a note for that.
-        if (log != null
-                && !node.isUp()
-                && (shown.isEmpty() || window.from() > log.logStartOffset())) {
+        if (!node.isUp() && (seemsEmpty || window.from() > log.logStartOffset())) {
             fallenBehind(
                     partition,
                     log,
-                    shown.isEmpty() ? List.of(middleOf(cells)) : row.lines(cells),
-                    shown.isEmpty(),
+                    seemsEmpty ? List.of(middleOf(cells)) : slot.all(false),
+                    seemsEmpty,
                     on);
         }
-        if (drawn != null && partition.leader() == node.id() && !hasOffsetsBelow) {
-            RowOffsets offsets = new RowOffsets(scene, placer, drawn);
-            if (tab(row, window) > 0) {
-                offsets.atCells();
-            } else {
-                offsets.last(row.words(cells));
-            }
+        if (partition.leader() == node.id() && frame.isCompact()) {
+            thin.lags(partition).filter(Note::isNamed).forEach(slot::add);
+        }
+        if (partition.leader() == node.id() && lines.offsets() == 0 && options.tab() == 0) {
+            lastOffset(drawn, words, replication.replica(node.id()));
         }
     }
 
-    /// The first groups that read a row have a line each, in the order of their columns.
-    private Map<String, Box> linesOfGroups(GridRow row, Box cells) {
-        Map<String, Box> lines = new HashMap<>();
-        Iterator<Box> free = row.linesBelow(cells).iterator();
-        for (Readers group : scene.readers()) {
-            if (free.hasNext() && group.rows().containsKey(row.partition().id())) {
-                lines.put(group.name(), free.next());
-            }
+    /// Without it, logs of different lengths would look alike in a row that has no offsets.
+    private void lastOffset(LogDrawing drawn, Box line, Subject replica) {
+        OffsetWindow window = drawn.track().window();
+        long last = Math.min(window.to(), drawn.row().log().logEndOffset()) - 1;
+        if (last >= window.from()
+                && model.explains(Term.OFFSET)
+                && (window.from() > 0 || model.scene().names(Sign.OFFSETS))) {
+            placer.add(
+                    Note.of(
+                            drawn.row().id("last-offset"),
+                            Note.Look.QUIET,
+                            SignMeaning.of(Sign.OFFSETS, Ink.MUTED, replica),
+                            say("offset %s", grouped(last)),
+                            grouped(last)),
+                    List.of(
+                            Place.around(
+                                    drawn.track().cell(last).centreX(), line, drawn.track().on())));
         }
-        return lines;
-    }
-
-    /// Cells that a text has made narrow have no room for their offsets.
-    private double tab(GridRow row, OffsetWindow window) {
-        double tab = new RowWindows(scene, frame.level()).tab(row);
-        return Detail.of(window.pitch() - tab) == Detail.NAMED ? tab : 0;
     }
 
     /// A copy that has fallen behind would seem to have only the records that are in view.
@@ -279,43 +344,6 @@ final class ReplicaCells {
                 cells.x() + AIR, cells.centreY() - height / 2, cells.width() - 2 * AIR, height);
     }
 
-    private static boolean isAtFirstCells(Note note, OffsetWindow window, Box cells) {
-        if (!note.isNamed()
-                || note.forms().getFirst().isEmpty()
-                || !(note.at() instanceof Anchor.Cells at)) {
-            return false;
-        }
-        double x = window.x(Math.max(window.from(), at.offsets().from()));
-        return x < cells.x() + ROLE_WIDTH;
-    }
-
-    /// @return null if the broker has no log yet
-    private @Nullable LogDrawing log(
-            NodeView node, GridRow row, OffsetWindow window, Box cells, Signs signs) {
-        PartitionView partition = row.partition();
-        ReplicaView log = partition.log(node.id());
-        if (log == null) {
-            return null;
-        }
-        double height =
-                window.detail() == Detail.NAMED
-                        ? cells.height()
-                        : Math.min(SQUARE_HEIGHT, cells.height());
-        Box box =
-                new Box(cells.x(), Math.floor(cells.centreY() - height / 2), cells.width(), height);
-        LogTrack track = new LogTrack(drawing, palette, box, window, Grid.ground(node), signs);
-        LogDrawing drawn = new LogDrawing(scene.row(node, partition, log, window), track);
-        drawn.draw(
-                scene.wantedRecords(),
-                new CellOptions(
-                        scene.valueWidth(),
-                        scene.keys(partition.id().topic()),
-                        tab(row, window),
-                        false));
-        new LogElements(drawn).addCells(scene.isExplored());
-        return drawn;
-    }
-
     /// An arrowhead beside the cells says that the log goes on.
     ///
     /// @param side -1 for older records, 1 for newer ones
@@ -333,104 +361,6 @@ final class ReplicaCells {
     private void noRecords(NodeView node, Box cells) {
         Tint edge = Tint.of(node.isUp() ? Ink.FAINT : Ink.DEAD_BORDER);
         drawing.add(new Shape.Plate(cells, RADIUS, null, edge, 1, Shape.Dash.DOTTED));
-    }
-
-    // ---- low rows ------------------------------------------------------------------------------
-
-    /// Filled: in sync. A dashed edge: out of sync. A pale edge: its broker is down.
-    private void end(NodeView node, PartitionView partition, ReplicaRole role, Box box) {
-        int hue = scene.hue(partition.id());
-        Tint on = Grid.ground(node);
-        boolean isDot = frame.level() == ZoomLevel.MATRIX;
-
-        Tint fill =
-                switch (role) {
-                    case LEADER -> Tint.mix(Ink.hueText(hue), DEEP, Ink.hue(hue));
-                    case IN_SYNC -> Tint.mix(Ink.hue(hue), palette.paleShare(), on);
-                    case OUT_OF_SYNC, GONE -> on;
-                };
-        Tint edge =
-                switch (role) {
-                    case LEADER, IN_SYNC -> null;
-                    case OUT_OF_SYNC -> Tint.of(Ink.WARNING);
-                    case GONE -> Tint.of(Ink.DEAD_BORDER);
-                };
-        Shape.Dash dash = role == ReplicaRole.OUT_OF_SYNC ? Shape.Dash.DASHED : Shape.Dash.SOLID;
-        // A leader's dot is a square, so that the shape tells it too.
-        double radius = !isDot ? RADIUS : role == ReplicaRole.LEADER ? 2 : DOT / 2;
-        drawing.add(new Shape.Plate(box, radius, fill, edge, edge == null ? 0 : 1.5, dash));
-        if (isDot && role == ReplicaRole.GONE) {
-            drawing.add(new Shape.Icon(Shape.Glyph.CROSS, box, Tint.of(Ink.DEAD_TEXT)));
-        }
-        Ink ink =
-                switch (role) {
-                    case LEADER, IN_SYNC -> palette.letterOn(fill);
-                    case OUT_OF_SYNC -> Ink.WARNING_TEXT;
-                    case GONE -> Ink.DEAD_TEXT;
-                };
-        ReplicaView log = partition.log(node.id());
-        String number = log == null || isDot ? "" : grouped(log.logEndOffset());
-        // Beside records, a bare number would look like one more of them.
-        number = scene.joinsBrokers() && !number.isEmpty() ? say("end %s", number) : number;
-        words(scene.notes(node, partition, null, List.of()), number, box, ink, fill);
-    }
-
-    /// A low cell has room for one note. The number gives way only to a loss, and to a note that a
-    /// text refers to.
-    private void words(List<Note> notes, String number, Box box, Ink ink, Tint fill) {
-        if (box.height() >= 2 * DrawingBuilder.PILL_HEIGHT && !number.isEmpty()) {
-            // A phone's cell has the number in a second line.
-            double half = box.height() / 2;
-            words(
-                    notes,
-                    "",
-                    new Box(box.x() - AIR + 2, box.y() + 2, box.width() + 2 * AIR - 3, half),
-                    ink,
-                    fill);
-            drawing.labelRight(
-                    box.right() - AIR,
-                    box.bottom() - half / 2 - 1,
-                    number,
-                    TextStyle.MONO,
-                    ink,
-                    fill);
-            return;
-        }
-        double room = box.width() - 2 * AIR;
-        double numberWidth = drawing.width(number, TextStyle.MONO);
-        double used = 0;
-        for (Note note :
-                notes.stream().sorted(Comparator.comparing(it -> !it.isNamed())).toList()) {
-            boolean isNews = note.isNamed() || note.meaning().sign() == Sign.LOST;
-            double left =
-                    used > 0 ? 0 : room - (isNews || number.isEmpty() ? 0 : numberWidth + AIR);
-            Optional<String> text =
-                    note.forms().stream()
-                            .filter(form -> drawing.width(form, TextStyle.SMALL_STRONG) <= left)
-                            .findFirst();
-            Sign sign = note.meaning().sign();
-            if (text.isPresent()) {
-                double x = box.x() + AIR;
-                used =
-                        drawing.label(
-                                        x,
-                                        box.centreY(),
-                                        text.get(),
-                                        TextStyle.SMALL_STRONG,
-                                        ink,
-                                        fill)
-                                - box.x();
-                drawing.add(note.element(text.get(), box));
-            } else if (sign == Sign.LEADER || sign == Sign.FOLLOWER) {
-                // The look of the cell says it.
-                drawing.add(note.element("", box));
-            } else {
-                placer.add(note, List.of());
-            }
-        }
-        if (!number.isEmpty() && used + numberWidth <= room) {
-            drawing.labelRight(box.right() - AIR, box.centreY(), number, TextStyle.MONO, ink, fill);
-        }
     }
 
     private void folded(GridRow row, NodeView node, Box cells) {

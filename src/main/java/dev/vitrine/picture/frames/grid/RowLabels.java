@@ -4,7 +4,11 @@ import static dev.vitrine.picture.shapes.NumberFormats.grouped;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
+import dev.vitrine.picture.frames.clients.ReplicaList;
+import dev.vitrine.picture.scene.Replication;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.DrawnElement;
@@ -14,13 +18,16 @@ import dev.vitrine.picture.shapes.TextStyle;
 import dev.vitrine.picture.shapes.Tint;
 import dev.vitrine.picture.signs.Note;
 import dev.vitrine.picture.signs.Place;
+import dev.vitrine.picture.signs.rules.RoleRule;
 import dev.vitrine.projection.snapshot.Subject;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.DoubleFunction;
 import java.util.stream.Stream;
 
-/// Writes the names at the left of the rows. A tall row has the whole name of its partition, and a
-/// low row has its number below the name of the topic.
+/// Writes the names at the left of the rows. A large row has the whole name of its partition, and a
+/// thin row has its number below the name of the topic.
 record RowLabels(Grid grid) {
 
     static final TextStyle STYLE = TextStyle.STRONG;
@@ -47,10 +54,9 @@ record RowLabels(Grid grid) {
     }
 
     private void heading(GridFrame.TopicPlace place) {
-        Box column = grid.frame().labels();
+
         String name = place.topic().name();
-        String text = grid.above().fitName(name, column.width(), STYLE);
-        Box box = write(text, place.y(), Ink.TEXT);
+        Box box = title(width -> grid.above().fitName(name, width, STYLE), place.y(), Ink.TEXT);
         grid.above()
                 .add(
                         new DrawnElement(
@@ -66,7 +72,7 @@ record RowLabels(Grid grid) {
     private void folded(GridRow row) {
         Box cells = row.cells(grid.frame().labels());
         String text = say("%s empty", grouped(row.partitions().size()));
-        Box box = write(grid.above().fit(text, cells.width(), STYLE), cells.centreY(), Ink.MUTED);
+        Box box = title(width -> grid.above().fit(text, width, STYLE), cells.centreY(), Ink.MUTED);
         String topic = row.partition().id().topic();
         grid.above()
                 .add(
@@ -87,9 +93,9 @@ record RowLabels(Grid grid) {
         TopicPartition id = row.partition().id();
         Box cells = row.cells(grid.frame().labels());
         String text;
-        if (!row.isTall()) {
+        if (!row.isLarge() || grid.frame().isCompact()) {
             text = Integer.toString(id.partition());
-        } else if (grid.scene().explains(Term.PARTITION)) {
+        } else if (grid.model().explains(Term.PARTITION)) {
             // Digits differ in width, and all rows of a topic are to be cut at the same letter.
             String number = "-" + id.partition();
             double room = cells.width() - drawing.width(number.replaceAll("\\d", "4"), STYLE);
@@ -97,29 +103,56 @@ record RowLabels(Grid grid) {
         } else {
             text = drawing.fitName(id.topic(), cells.width(), STYLE);
         }
-        double y = row.isTall() ? cells.centreY() - LINE / 2 : cells.centreY();
-        Box box = write(text, y, Ink.hueText(grid.scene().hue(id)));
+        double y = row.isLarge() ? cells.centreY() - LINE / 2 : cells.centreY();
+        Box box = write(text, y, Ink.hueText(grid.model().scene().hue(id)));
         Box line =
-                row.isTall()
+                row.isLarge()
                         ? new Box(cells.x(), y + LINE / 2, cells.width(), LINE)
                         : new Box(
                                 cells.x(), cells.y(), box.x() - APART - cells.x(), cells.height());
-        // In one line, the numbers of two notes would read as one.
-        for (Note note : grid.scene().notes(row.partition())) {
-            if (row.isTall()) {
-                Box above = new Box(line.x(), y - LINE * 3 / 2, line.width(), LINE);
-                grid.placer().add(note, List.of(Place.rightIn(line, ON), Place.rightIn(above, ON)));
-                line = new Box(line.x(), line.bottom(), line.width(), LINE);
-            } else {
+
+        StageScene scene = grid.model().scene();
+        List<Note> notes =
+                new ArrayList<>(
+                        new RoleRule(new Replication(scene, row.partition())).ofPartition());
+        if (scene.names(Sign.REPLICA_LIST)) {
+            Stream.of(ReplicaList.note(drawing, scene, row.partition()))
+                    .filter(Note::isNamed)
+                    .forEach(notes::add);
+        }
+        for (Note note : notes) {
+            if (grid.frame().isCompact()) {
+                Box all = GridFrame.inner(grid.frame().allBrokers());
                 grid.placer()
                         .add(
                                 note,
-                                Stream.concat(row.lineBelow(cells), Stream.of(line))
-                                        .map(it -> Place.leftIn(it, ON))
+                                Stream.concat(
+                                                row.isSpread() ? Stream.of(all) : Stream.empty(),
+                                                grid.frame().brokers().stream()
+                                                        .map(node ->
+                                                                GridFrame.inner(
+                                                                                grid.frame()
+                                                                                        .column(
+                                                                                                node
+                                                                                                        .id()))
+                                                                        .inset(2)))
+                                        .map(it -> Place.rightIn(row.words(it), Tint.of(Ink.CARD)))
                                         .toList());
+            } else if (row.isLarge()) {
+                Box above = new Box(line.x(), y - LINE * 3 / 2, line.width(), LINE);
+                grid.placer()
+                        .add(
+                                note,
+                                Stream.of(line, above)
+                                        .filter(it -> it.bottom() <= row.bottom() + LINE / 4)
+                                        .map(it -> Place.rightIn(it, ON))
+                                        .toList());
+                line = new Box(line.x(), line.bottom(), line.width(), LINE);
+            } else {
+                grid.placer().add(note, List.of(Place.leftIn(line, ON)));
             }
         }
-        if (grid.scene().isExplored()) {
+        if (grid.model().scene().isExplored()) {
             drawing.add(
                     new DrawnElement(
                                     "row-" + id,
@@ -138,5 +171,23 @@ record RowLabels(Grid grid) {
         Shape.Label label = grid.above().line(x, y, text, STYLE, Tint.of(ink), ON);
         grid.above().add(label);
         return label.box();
+    }
+
+    /// On a narrow stage it lies across the brokers' columns.
+    private Box title(DoubleFunction<String> fitted, double y, Ink ink) {
+        Box column = grid.frame().labels();
+        return grid.frame().isCompact()
+                ? grid.above()
+                        .badge(
+                                column.x(),
+                                y,
+                                LINE,
+                                fitted.apply(grid.frame().allBrokers().width()),
+                                STYLE,
+                                ink,
+                                ON,
+                                Tint.of(Ink.CARD_BORDER),
+                                Shape.Dash.SOLID)
+                : write(fitted.apply(column.width()), y, ink);
     }
 }

@@ -1,18 +1,42 @@
 package dev.vitrine.picture.frames.grid;
 
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
+import dev.vitrine.picture.frames.geometry.LogScroll;
+import dev.vitrine.picture.frames.geometry.RecordMeasures;
+import dev.vitrine.picture.frames.parts.StageLogs;
+import dev.vitrine.picture.logs.Cell;
+import dev.vitrine.picture.logs.CellOptions;
 import dev.vitrine.picture.logs.Detail;
+import dev.vitrine.picture.logs.LogRow;
 import dev.vitrine.picture.logs.OffsetWindow;
+import dev.vitrine.picture.logs.Truncation;
+import dev.vitrine.picture.scene.ExpectedLogs;
+import dev.vitrine.picture.scene.Replication;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.scene.ZoomLevel;
 import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.picture.signs.Anchor;
+import dev.vitrine.picture.signs.Note;
+import dev.vitrine.picture.signs.rules.ProgressRule;
+import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.Range;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.projection.snapshot.Subject;
 
-/// Chooses the offsets that a tall row shows: the newest ones, or those that a text refers to. They
-/// are the same on every broker. A long log scrolls, and its cells keep their size.
-record RowWindows(GridScene scene, ZoomLevel level) {
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
+/// Chooses the offsets that a large row shows: the newest ones, or those that a text refers to.
+/// They are the same on every broker. A long log scrolls, and its cells keep their size.
+public final class RowWindows {
     /// Short names fit into a cell of this pitch.
     private static final double NAMED_PITCH = 44;
 
@@ -36,56 +60,214 @@ record RowWindows(GridScene scene, ZoomLevel level) {
     /// For duplicates and markers, which the lesson file does not count.
     private static final int SPARE_PLACES = 2;
 
+    /// The offsets of a log that a producer with a rate fills have room for as many digits as this.
+    private static final long ENDLESS = 99;
+
+    /// How far back a row scrolls to a sign.
+    private static final int SEARCHED_RECORDS_MAX = 40;
+
+    /// From this width on, cells can have their offsets at their left.
+    private static final double TABS_FROM = 260;
+
+    private final StageScene scene;
+    private final StageLogs logs;
+    private final GridModel model;
+    private final ZoomLevel level;
+    private final Map<TopicPartition, Optional<Range>> named = new HashMap<>();
+
+    /// What the longest key and value of the chapter take on a cell, and how many records the
+    /// fullest partition will have; 0 if that is unknown.
+    private final double keyWidth;
+
+    private final double valueWidth;
+    private final long expected;
+
+    RowWindows(GridModel model, ZoomLevel level, StageLogs logs) {
+        this.model = model;
+        this.level = level;
+        this.logs = logs;
+        this.scene = model.scene();
+        ExpectedLogs coming = scene.outlook().logs();
+        keyWidth = RecordMeasures.keysWidth(logs.drawing()::width, scene);
+        valueWidth =
+                coming.values().entrySet().stream()
+                        .filter(each -> scene.isShown(each.getKey()))
+                        .flatMap(each -> each.getValue().stream())
+                        .mapToDouble(value -> logs.drawing().width(value, TextStyle.BODY))
+                        .max()
+                        .orElse(0);
+        expected =
+                scene.topics().stream()
+                        .mapToLong(topic -> coming.records().getOrDefault(topic.name(), 0L))
+                        .max()
+                        .orElse(0);
+    }
+
     /// @param cells the place of a replica
     OffsetWindow of(GridRow row, Box cells) {
         PartitionView partition = row.partition();
-        double tab = tab(row);
-        Range named = scene.namedOffsets(partition.id());
-        double width = cells.width() + Detail.NAMED.gap();
-        // Long keys and values take the places that no record will need.
-        long places = Math.max(NAMED_MIN, scene.expectedRecords());
+        Range meant =
+                named.computeIfAbsent(partition.id(), _ -> namedOffsets(partition)).orElse(null);
+        boolean isSmall = level == ZoomLevel.LANES || cells.y() < row.laneIn();
+        boolean hasBreaks = hasSegments() && !isSmall;
+        double width =
+                cells.width() + Detail.NAMED.gap() - (hasBreaks ? OffsetWindow.BREAKS_ROOM : 0);
+        double square = isSmall && scene.isNarrow() ? Detail.SQUARE.pitchMin() + 1 : SQUARE_PITCH;
+        int most = Math.max(1, (int) (width / square));
+        int columns = isSmall ? most : namedColumns(width, tab(row, cells));
+        if (meant != null && meant.size() > columns) {
+            columns = (int) Math.min(meant.size(), most);
+        }
+        long from = Math.max(start(partition), reach(partition, columns / 2) - columns);
+        return new OffsetWindow(
+                cells.x(),
+                isSmall ? square : Math.floor(width / columns),
+                meant == null ? from : Math.min(from, meant.from()),
+                columns);
+    }
+
+    boolean hasSegments() {
+        return scene.chapterNames(Sign.SEGMENT, Sign.ACTIVE_SEGMENT);
+    }
+
+    /// Long keys and values take the places that no record will need.
+    private int namedColumns(double width, double tab) {
+        long places = Math.max(NAMED_MIN, expected);
+        boolean isShared = model.joinsBrokers() && !scene.isNarrow();
         double most =
                 Math.min(
                         WIDE_PITCH + tab,
                         width
-                                / (places > PLACES_BEFORE_KEYS && scene.joinsBrokers()
+                                / (places > PLACES_BEFORE_KEYS && isShared
                                         ? SCROLLING_PLACES
                                         : Math.min(places, PLACES_BEFORE_KEYS)));
-        double forValues = scene.valueWidth() + KEY_AIR + tab;
+        double forValues = valueWidth + KEY_AIR + tab;
         boolean valuesFit =
-                scene.joinsBrokers()
-                        ? forValues <= Math.max(most, Math.min(VALUE_PITCH_MAX, width / places))
-                        : forValues <= Math.min(most, width / (places + SPARE_PLACES));
+                forValues
+                        <= (isShared
+                                ? Math.max(most, Math.min(VALUE_PITCH_MAX, width / places))
+                                : Math.min(most, width / (places + SPARE_PLACES)));
         double wanted =
-                Math.max(
-                        Math.min(scene.keyWidth() + KEY_AIR + tab, most),
-                        valuesFit ? forValues : 0);
-        int columns = Math.max(NAMED_MIN, (int) (width / Math.max(NAMED_PITCH + tab, wanted)));
-        if (named != null && named.size() > columns) {
-            columns = (int) Math.min(named.size(), (long) (width / SQUARE_PITCH));
-        }
-        double pitch = Math.floor(width / columns);
-        if (level == ZoomLevel.LANES) {
-            pitch = SQUARE_PITCH;
-            columns = (int) (width / pitch);
-        }
-        long start =
-                scene.showsDeleted()
-                        ? 0
-                        : partition.logs().stream()
-                                .mapToLong(ReplicaView::logStartOffset)
-                                .min()
-                                .orElse(0);
-        long from = Math.max(start, scene.reach(partition, columns / 2) - columns);
-        return new OffsetWindow(
-                cells.x(), pitch, named == null ? from : Math.min(from, named.from()), columns);
+                Math.max(Math.min(keyWidth + KEY_AIR + tab, most), valuesFit ? forValues : 0);
+        return Math.max(NAMED_MIN, (int) (width / Math.max(NAMED_PITCH + tab, wanted)));
     }
 
-    /// The width that the offset takes of each cell; 0 for none.
-    double tab(GridRow row) {
-        long last = Math.max(scene.expectedRecords(), row.partition().logEnd()) - 1;
-        return row.hasOffsetsAtCells() && level == ZoomLevel.RECORDS && scene.explains(Term.OFFSET)
+    /// The width that the offset takes of each cell in a row without a line for offsets.
+    private double tab(GridRow row, Box cells) {
+        long last =
+                Math.max(
+                                scene.outlook().producers().stream()
+                                                .anyMatch(plan -> plan.recordsPerSecond() > 0)
+                                        ? ENDLESS
+                                        : expected,
+                                row.partition().logEnd())
+                        - 1;
+        return row.parts().lines().offsets() == 0
+                        && cells.width() >= TABS_FROM
+                        && model.explains(Term.OFFSET)
+                        && !scene.chapterNames(Sign.DELETED, Sign.MISSED, Sign.OUT_OF_DATE)
                 ? DIGIT * (Long.toString(Math.max(0, last)).length() + 1)
                 : 0;
+    }
+
+    CellOptions options(GridRow row, Box cells, OffsetWindow window) {
+        double tab = tab(row, cells);
+        return new CellOptions(
+                valueWidth,
+                List.copyOf(
+                        scene.outlook()
+                                .logs()
+                                .keys()
+                                .getOrDefault(row.partition().id().topic(), Set.of())),
+                Detail.of(window.pitch() - tab) == Detail.NAMED ? tab : 0);
+    }
+
+    /// Deleted records keep their places in a chapter that refers to them.
+    private long start(PartitionView partition) {
+        return scene.chapterNames(Sign.DELETED, Sign.MISSED) ? 0 : LogScroll.start(partition);
+    }
+
+    /// One past the last column that the logs need.
+    private long reach(PartitionView partition, int truncatedMax) {
+        long reach =
+                Math.max(
+                        LogScroll.end(partition) + (hasSegments() ? 1 : 0),
+                        scene.options().answers().end(partition.id()));
+        for (ReplicaView log : partition.logs()) {
+            Truncation cut = Truncation.newest(partition, log, scene.nowMs());
+            reach =
+                    cut == null
+                            ? reach
+                            : Math.max(
+                                    reach,
+                                    cut.place()
+                                            + Math.min(truncatedMax, cut.ghost().range().size()));
+        }
+        return reach;
+    }
+
+    private Optional<Range> namedOffsets(PartitionView partition) {
+        Subject own = new Replication(scene, partition).subject();
+        Stream<Range> answers =
+                scene.options().answers().in(partition.id()).stream()
+                        .map(spot -> new Range(spot.offset(), spot.offset() + 1));
+        Stream<Range> texts =
+                scene.options().references().stream()
+                        .filter(each -> each.subjects().contains(own))
+                        .flatMap(each -> Stream.ofNullable(each.offsets()));
+        return Stream.concat(answers, texts)
+                .reduce((one, other) ->
+                        new Range(
+                                Math.min(one.from(), other.from()), Math.max(one.to(), other.to())))
+                .or(() -> newestSign(partition));
+    }
+
+    /// The newest record that has a sign to which a text refers, or else the oldest such mark of a
+    /// group.
+    private Optional<Range> newestSign(PartitionView partition) {
+        List<Anchor> all = namedSigns(partition).stream().map(Note::at).toList();
+        return all.stream()
+                .flatMap(at ->
+                        at instanceof Anchor.Cells cells
+                                ? Stream.of(cells.offsets().to() - 1)
+                                : Stream.empty())
+                .max(Long::compare)
+                .or(() ->
+                        all.stream()
+                                .flatMap(at ->
+                                        at instanceof Anchor.Gap(long offset)
+                                                ? Stream.of(offset)
+                                                : Stream.empty())
+                                .min(Long::compare))
+                .map(offset -> Math.max(start(partition), offset))
+                .map(offset -> new Range(offset, offset + 1));
+    }
+
+    /// The signs at the leader's newest records that a text refers to, whether or not they are in
+    /// view.
+    List<Note> namedSigns(PartitionView partition) {
+        ReplicaView log = partition.log(partition.leader());
+        NodeView leader = scene.snapshot().node(partition.leader());
+        if (log == null || leader == null || scene.options().references().isEmpty()) {
+            return List.of();
+        }
+        OffsetWindow window =
+                new OffsetWindow(
+                        0,
+                        NAMED_PITCH,
+                        Math.max(start(partition), log.logEndOffset() - SEARCHED_RECORDS_MAX),
+                        SEARCHED_RECORDS_MAX);
+        LogRow row = logs.briefRow(leader, partition, log, window);
+        List<Cell> cells = row.cells(window).stream().filter(cell -> cell.ghost() == null).toList();
+        return Stream.concat(
+                        model.rules().ofReplica(partition, leader.id(), row, cells).stream()
+                                .filter(Note::isNamed),
+                        scene.shownGroups().shown(partition.id()).stream()
+                                .filter(group -> !group.isShared())
+                                .flatMap(group ->
+                                        ProgressRule.of(scene, model.contents(), group, row, cells)
+                                                .named()
+                                                .stream()))
+                .toList();
     }
 }

@@ -8,10 +8,12 @@ import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.shapes.TextStyle;
 import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.picture.signs.Note;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /// A word in an outline at the name of a client or a group: `external`, `REBALANCING`.
@@ -110,5 +112,26 @@ public record CardBadge(
         if (element != null) {
             drawing.add(element.apply(box));
         }
+    }
+
+    public static CardBadge of(Note note) {
+        return pill(
+                note.id(),
+                note.forms().getFirst(),
+                note.look() == Note.Look.FILLED_PILL,
+                note.meaning());
+    }
+
+    /// Empty unless it is a sign.
+    Optional<Note> note() {
+        DrawnElement own = element == null ? null : element.apply(new Box(0, 0, 0, 0));
+        return own != null && own.value() instanceof SignMeaning meaning
+                ? Optional.of(
+                        Note.of(
+                                own.id(),
+                                form == Form.FILLED_PILL ? Note.Look.FILLED_PILL : Note.Look.PILL,
+                                meaning,
+                                text))
+                : Optional.empty();
     }
 }

@@ -8,14 +8,19 @@ import dev.vitrine.picture.shapes.Ink;
 import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.picture.signs.Note;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
 /// A few lines on a plate of their own, in the colour of their sign: a producer's note, or a name
 /// tag.
 ///
 /// @param isOutdated whether a pill on its top edge says so
-public record CardNote(String id, List<CardPart> lines, boolean isOutdated, SignMeaning meaning)
+/// @param brief for a card without room
+public record CardNote(
+        String id, List<CardPart> lines, boolean isOutdated, SignMeaning meaning, String brief)
         implements CardPart {
     private static final double AIR = 5;
     private static final double PADDING_X = 6;
@@ -24,6 +29,16 @@ public record CardNote(String id, List<CardPart> lines, boolean isOutdated, Sign
 
     /// How far the pill reaches above the plate, and into it.
     private static final double PILL_HALF = DrawingBuilder.PILL_HEIGHT / 2;
+
+    public CardNote(String id, List<CardPart> lines, boolean isOutdated, SignMeaning meaning) {
+        this(id, lines, isOutdated, meaning, lines.isEmpty() ? "" : lines.getFirst().text());
+    }
+
+    @Override
+    public Optional<Note> note() {
+        String whole = lines.stream().map(CardPart::text).collect(Collectors.joining(", "));
+        return Optional.of(Note.of(id, Note.Look.PILL, meaning, whole, brief).withTip(whole));
+    }
 
     /// The width for the lines of a note.
     public static double inner(double width) {

@@ -5,8 +5,8 @@ import static dev.vitrine.text.Texts.say;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.picture.scene.Pulsing;
-import dev.vitrine.picture.scene.StageContent;
 import dev.vitrine.picture.scene.StageOptions;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.scene.TurnControl;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawingBuilder;
@@ -15,6 +15,7 @@ import dev.vitrine.picture.shapes.Ink;
 import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.picture.shapes.TextStyle;
 import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.picture.signs.Note;
 import dev.vitrine.picture.words.LagText;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.projection.snapshot.Snapshot.Lag;
@@ -23,6 +24,7 @@ import dev.vitrine.projection.snapshot.Subject;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 
 /// A part of a client's card, or of the head of a group's frame. The parts are drawn from top to
 /// bottom.
@@ -34,6 +36,11 @@ public interface CardPart {
 
     /// @param area as wide as the card allows, and as high as the part
     void draw(DrawingBuilder drawing, Box area, Tint ground);
+
+    /// The part in one line, for a card that has no room for it; empty unless it is a sign.
+    default Optional<Note> note() {
+        return Optional.empty();
+    }
 
     static double heightOf(List<CardPart> parts) {
         double height = 0;
@@ -147,6 +154,11 @@ public interface CardPart {
         }
 
         @Override
+        public Optional<Note> note() {
+            return pill.note();
+        }
+
+        @Override
         public void draw(DrawingBuilder drawing, Box area, Tint ground) {
             pill.draw(drawing, area.x(), area.centreY(), DrawingBuilder.PILL_HEIGHT, ground);
         }
@@ -215,7 +227,7 @@ public interface CardPart {
     /// A line of the partitions that a member owns, as chips in their colours.
     ///
     /// @param more the number of further partitions that have no chip
-    record Partitions(StageContent content, GroupView group, List<TopicPartition> ids, int more)
+    record Partitions(StageScene scene, GroupView group, List<TopicPartition> ids, int more)
             implements CardPart {
         private static final double CHIP = 18;
         private static final double GAP = 4;
@@ -229,7 +241,7 @@ public interface CardPart {
         /// Breaks the partitions into lines.
         public static List<CardPart> wrapped(
                 DrawingBuilder drawing,
-                StageContent content,
+                StageScene scene,
                 GroupView group,
                 List<TopicPartition> ids,
                 double width) {
@@ -239,7 +251,7 @@ public interface CardPart {
                 boolean isLast = ids.size() > ALL_SHOWN_MAX && lines.size() == LINES_MAX - 1;
                 int to = endOfLine(drawing, ids, from, width - (isLast ? COUNT_WIDTH : 0));
                 int more = isLast ? ids.size() - to : 0;
-                lines.add(new Partitions(content, group, ids.subList(from, to), more));
+                lines.add(new Partitions(scene, group, ids.subList(from, to), more));
                 from = to + more;
             }
             return lines;
@@ -273,7 +285,7 @@ public interface CardPart {
             double x = area.x();
             double room = area.width() - 14 - (more > 0 ? COUNT_WIDTH : 0);
             for (TopicPartition id : ids) {
-                int hue = content.hue(id);
+                int hue = scene.hue(id);
                 Box chip =
                         drawing.badge(
                                 x,
@@ -302,13 +314,13 @@ public interface CardPart {
         }
 
         private String tip(TopicPartition id) {
-            StageOptions options = content.options();
+            StageOptions options = scene.options();
             if (!group.isShared()
                     && options.explains(Term.LAG)
                     && options.explains(Term.HIGH_WATERMARK)) {
                 for (Lag lag : group.lags()) {
                     if (lag.id().equals(id)) {
-                        return Tooltips.of(lag);
+                        return LagText.tip(lag);
                     }
                 }
             }

@@ -5,7 +5,7 @@ import static dev.vitrine.text.Texts.say;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.picture.scene.Durations;
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.Ink;
@@ -27,7 +27,7 @@ import java.util.Optional;
 ///
 /// @param isNamed whether a text refers to it
 public record Countdown(
-        StageContent content, String id, Timeout timeout, List<Subject> about, boolean isNamed) {
+        StageScene scene, String id, Timeout timeout, List<Subject> about, boolean isNamed) {
     private static final long SECOND_MS = 1_000;
 
     private static final double CLOCK_RADIUS = 6;
@@ -103,6 +103,11 @@ public record Countdown(
         }
 
         @Override
+        public Optional<Note> note() {
+            return Optional.of(countdown.note());
+        }
+
+        @Override
         public void draw(DrawingBuilder drawing, Box area, Tint ground) {
             Box box = new Box(area.x(), area.y() + GAP, area.width(), area.height() - GAP);
             countdown.draw(drawing, box, lines);
@@ -124,9 +129,9 @@ public record Countdown(
     /// Its hand goes round once.
     private void clock(DrawingBuilder drawing, double x, double y, Tint fill) {
         double share =
-                content.isStill() || timeout.hasRunOut()
+                scene.isStill() || timeout.hasRunOut()
                         ? STILL_HAND
-                        : 1 - (double) timeout.leftMs(content.nowMs()) / timeout.limitMs();
+                        : 1 - (double) timeout.leftMs(scene.nowMs()) / timeout.limitMs();
         double angle = 2 * Math.PI * share;
         double hand = CLOCK_RADIUS - 2;
         Tint tint = Tint.of(ink());
@@ -152,13 +157,13 @@ public record Countdown(
 
     /// Without the cause.
     private String shortText() {
-        if (timeout.hasRunOut() || content.isStill()) {
+        if (timeout.hasRunOut() || scene.isStill()) {
             return say(
                     timeout.hasRunOut() ? "%s after %s" : "%s if this lasts %s",
                     effect(),
                     Durations.of(timeout.limitMs()));
         }
-        long leftMs = timeout.leftMs(content.nowMs());
+        long leftMs = timeout.leftMs(scene.nowMs());
         return leftMs == 0
                 ? say("%s any moment", effect())
                 : say(
@@ -174,7 +179,7 @@ public record Countdown(
         return switch (timeout.kind()) {
             case LAG -> say("no copying");
             case BROKER_SESSION, MEMBER_SESSION ->
-                    content.options().explains(Term.HEARTBEAT)
+                    scene.options().explains(Term.HEARTBEAT)
                             ? say("no heartbeat")
                             : say("no sign of life");
             case POLL -> say("no request for records");

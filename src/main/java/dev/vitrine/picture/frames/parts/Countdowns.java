@@ -7,8 +7,8 @@ import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.picture.scene.Replication;
 import dev.vitrine.picture.scene.StageClient;
-import dev.vitrine.picture.scene.StageContent;
 import dev.vitrine.picture.scene.StageOptions;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.projection.snapshot.MemberSession;
 import dev.vitrine.projection.snapshot.Obstacles;
 import dev.vitrine.projection.snapshot.Obstacles.LinkFault;
@@ -30,7 +30,7 @@ import java.util.OptionalLong;
 
 /// Finds out who has a [Countdown]. One that has run out, or that is very long, is shown only while
 /// a text refers to it.
-public record Countdowns(StageContent content) {
+public record Countdowns(StageScene scene) {
     private static final long UNASKED_MS_MAX = 60_000;
     private static final int HEARTBEAT =
             Fault.apiNames().indexOf(RequestApi.BROKER_HEARTBEAT.name());
@@ -46,14 +46,14 @@ public record Countdowns(StageContent content) {
     }
 
     private Obstacles obstacles() {
-        return content.snapshot().diagnostics().obstacles();
+        return scene.snapshot().diagnostics().obstacles();
     }
 
     public Optional<Countdown> of(StageClient client) {
         Optional<Timeout> timeout =
                 client.group() == null || client.member() == null
-                        ? MemberSession.expired(content.snapshot(), client.name())
-                        : new MemberSession(content.snapshot(), client.group(), client.member())
+                        ? MemberSession.expired(scene.snapshot(), client.name())
+                        : new MemberSession(scene.snapshot(), client.group(), client.member())
                                 .anyTimeout();
         List<Subject> about = List.of(new Subject.OfClient(client.name()));
         return timeout.flatMap(
@@ -66,7 +66,7 @@ public record Countdowns(StageContent content) {
     }
 
     private Optional<Countdown> session(NodeView node) {
-        Snapshot.Controller controller = content.snapshot().controller();
+        Snapshot.Controller controller = scene.snapshot().controller();
         if (!controller.isKnown() && !node.fenced()) {
             return Optional.empty();
         }
@@ -109,8 +109,8 @@ public record Countdowns(StageContent content) {
         List<Subject> about = new ArrayList<>(List.of(new Subject.OfNode(node.id())));
         long sinceMs = Long.MAX_VALUE;
         boolean hasRunOut = true;
-        for (PartitionView partition : content.rowsOn(node.id())) {
-            Replication replication = new Replication(content, partition);
+        for (PartitionView partition : scene.rowsOn(node.id())) {
+            Replication replication = new Replication(scene, partition);
             OptionalLong stopped = replication.stoppedSinceMs(node.id());
             ReplicaView log = partition.log(node.id());
             if (stopped.isPresent() && log != null && log.logEndOffset() < partition.logEnd()) {
@@ -121,7 +121,7 @@ public record Countdowns(StageContent content) {
         }
         long limitMs = obstacles().timeouts().lagMaxMs();
         // It may be out of sync for another reason, such as a restart.
-        if (about.size() == 1 || (hasRunOut && content.snapshot().atMs() - sinceMs < limitMs / 2)) {
+        if (about.size() == 1 || (hasRunOut && scene.snapshot().atMs() - sinceMs < limitMs / 2)) {
             return Optional.empty();
         }
         Timeout timeout = new Timeout(Kind.LAG, sinceMs, limitMs, hasRunOut);
@@ -129,17 +129,14 @@ public record Countdowns(StageContent content) {
     }
 
     private Optional<Countdown> shown(String id, Timeout timeout, List<Subject> about, Term term) {
-        StageOptions options = content.options();
+        StageOptions options = scene.options();
         boolean isNamed = about.stream().anyMatch(each -> options.refersTo(Sign.COUNTDOWN, each));
         boolean matters =
                 options.explains(term)
                         && !timeout.hasRunOut()
                         && timeout.limitMs() <= UNASKED_MS_MAX;
-        return isNamed
-                        || matters
-                        || (content.implies(Sign.COUNTDOWN)
-                                && timeout.kind() == Kind.MEMBER_SESSION)
-                ? Optional.of(new Countdown(content, "countdown-" + id, timeout, about, isNamed))
+        return isNamed || matters
+                ? Optional.of(new Countdown(scene, "countdown-" + id, timeout, about, isNamed))
                 : Optional.empty();
     }
 }

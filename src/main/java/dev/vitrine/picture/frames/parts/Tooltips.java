@@ -4,7 +4,7 @@ import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.picture.logs.ReplicaRole;
 import dev.vitrine.picture.logs.Signs;
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.NumberFormats;
 import dev.vitrine.picture.words.LagText;
 import dev.vitrine.picture.words.NodeStateText;
@@ -28,11 +28,11 @@ import java.util.Map;
 public final class Tooltips {
     private Tooltips() {}
 
-    public static String of(NodeView node, StageContent content) {
-        Snapshot snapshot = content.snapshot();
+    public static String of(NodeView node, StageScene scene) {
+        Snapshot snapshot = scene.snapshot();
         StringBuilder tip =
                 new StringBuilder(say(node.broker() ? "Broker %d" : "Controller %d", node.id()));
-        String time = NumberFormats.duration(content.nowMs() - node.sinceMs());
+        String time = NumberFormats.duration(scene.nowMs() - node.sinceMs());
         tip.append(", ").append(say("%s for %s", state(node), time));
         if (node.state() == NodeState.PAUSED) {
             tip.append(": " + say("its connections stay open, but it answers nothing"));
@@ -43,7 +43,7 @@ public final class Tooltips {
         if (node.fenced()) {
             tip.append(", " + say("fenced: it cannot lead partitions"));
         }
-        if (content.isLagging(node)) {
+        if (scene.isLagging(node)) {
             tip.append(", " + say("lagging: some of its replicas are out of sync"));
         }
         String faults = NodeBadges.of(node.faults()).text();
@@ -183,17 +183,5 @@ public final class Tooltips {
                         group.name(),
                         owned.isEmpty() ? say("nothing") : String.join(", ", owned))
                 + (owned.isEmpty() ? "" : "\n" + LagText.line(lags));
-    }
-
-    public static String of(Lag lag) {
-        boolean isKnown = lag.lag() != Lag.UNKNOWN;
-        return lag.id()
-                + ": "
-                + (isKnown
-                        ? say("committed %s", NumberFormats.grouped(lag.committed()))
-                        : say("no offset committed yet"))
-                + ", "
-                + say("high watermark %s", NumberFormats.grouped(lag.highWatermark()))
-                + (isKnown ? ", " + say("lag %s", NumberFormats.grouped(lag.lag())) : "");
     }
 }

@@ -4,10 +4,9 @@ import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.fault.Fault;
 import dev.vitrine.lesson.Action;
-import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.ShownNames;
 import dev.vitrine.picture.scene.Pulsing;
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.scene.TurnControl;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawingAction;
@@ -34,30 +33,37 @@ public final class TurnButtons {
     private static final double GAP = 16;
     private static final double RADIUS = 8;
 
+    /// The cards of a frame that have buttons of their own.
+    public enum OnCards {
+        ALL,
+        BROKERS_AND_PRODUCERS,
+        NONE
+    }
+
     private TurnButtons() {}
 
     /// Without buttons the line names the topics that are left out.
-    public static void draw(DrawingBuilder drawing, StageContent content, Box place) {
-        if (!areDrawn(content)) {
-            if (content.picture() != Lesson.Picture.TOPICS) {
-                content.leftOut().draw(drawing, place, content.snapshot());
+    public static void draw(DrawingBuilder drawing, StageScene scene, OnCards own, Box place) {
+        if (!areDrawn(scene, own)) {
+            if (own != OnCards.NONE) {
+                scene.leftOut().draw(drawing, place, scene.snapshot());
             }
             return;
         }
-        List<Action> turn = content.options().turn();
+        List<Action> turn = scene.options().turn();
         Map<Integer, String> texts = new LinkedHashMap<>();
         double width = -GAP;
         for (int i = 0; i < turn.size(); i++) {
-            if (isHere(turn.get(i), content)) {
-                String text = text(turn.get(i), content.options().names());
+            if (isHere(turn.get(i), scene, own)) {
+                String text = text(turn.get(i), scene.options().names());
                 texts.put(i, text);
                 width += width(drawing, text) + GAP;
             }
         }
-        for (TurnControl control : ofConsumers(content)) {
-            String name = content.nameOf(control.client());
+        for (TurnControl control : ofConsumers(scene, own)) {
+            String name = scene.nameOf(control.client());
             String text =
-                    content.snapshot().client(control.client()) == null
+                    scene.snapshot().client(control.client()) == null
                             ? control.words()
                             : name + ": " + control.words();
             texts.put(control.index(), text);
@@ -71,23 +77,21 @@ public final class TurnButtons {
         }
     }
 
-    public static boolean areDrawn(StageContent content) {
-        return content.options().turn().stream().anyMatch(action -> isHere(action, content))
-                || !ofConsumers(content).isEmpty();
+    public static boolean areDrawn(StageScene scene, OnCards own) {
+        return scene.options().turn().stream().anyMatch(action -> isHere(action, scene, own))
+                || !ofConsumers(scene, own).isEmpty();
     }
 
-    /// In the grid a consumer's card has no room for a button, and among topics and programs no
-    /// card has.
-    private static List<TurnControl> ofConsumers(StageContent content) {
-        return TurnControl.of(content.options(), content.snapshot()).stream()
+    private static List<TurnControl> ofConsumers(StageScene scene, OnCards own) {
+        return TurnControl.of(scene.options(), scene.snapshot()).stream()
                 .filter(control ->
-                        content.picture() == Lesson.Picture.TOPICS
-                                || (content.isGrid() && !control.produces()))
+                        own == OnCards.NONE
+                                || (own == OnCards.BROKERS_AND_PRODUCERS && !control.produces()))
                 .toList();
     }
 
     /// Whether neither a broker's nor a client's card has a button for it.
-    private static boolean isHere(Action action, StageContent content) {
+    private static boolean isHere(Action action, StageScene scene, OnCards own) {
         return switch (action) {
             case Action.StartProducer _,
                     Action.StartConsumer _,
@@ -108,8 +112,8 @@ public final class TurnButtons {
                     Action.Command _,
                     Action.Time _,
                     Action.Break _ ->
-                    content.picture() == Lesson.Picture.TOPICS
-                            || content.nodes().stream()
+                    own == OnCards.NONE
+                            || scene.nodes().stream()
                                     .allMatch(node -> TurnControl.verb(action, node.id()) == null);
         };
     }

@@ -5,10 +5,10 @@ enum Density {
     LARGE(46, true, 20),
     /// The lowest cells that show a value below the key.
     ROOMY(36, true, 12),
-    /// As high, without the offsets.
+    /// The cells still show values, and have no offsets below them.
     TIGHT(34, false, 8),
     LOW(22, false, 8),
-    /// As low, and without a line for the words of a lesson.
+    /// The cells of [#LOW], without the line for words above them.
     LOWEST(22, false, 8),
     /// Small cells without names, for more partitions than the stage reads records of.
     SQUARES(14, false, 8);

@@ -3,8 +3,10 @@ package dev.vitrine.picture.frames.topics;
 import static dev.vitrine.picture.shapes.NumberFormats.grouped;
 import static dev.vitrine.text.Texts.say;
 
-import dev.vitrine.picture.logs.LogDrawing;
 import dev.vitrine.picture.scene.RecordContents;
+import dev.vitrine.picture.scene.RetryTopics;
+import dev.vitrine.picture.scene.StageOptions;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawingBuilder;
@@ -16,12 +18,10 @@ import dev.vitrine.picture.shapes.TakenPlaces;
 import dev.vitrine.picture.shapes.TextMeasure;
 import dev.vitrine.picture.shapes.TextStyle;
 import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.picture.signs.Placer;
 import dev.vitrine.projection.snapshot.Snapshot;
-import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.TopicView;
 import dev.vitrine.projection.snapshot.Subject;
-
-import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -63,21 +63,9 @@ public final class FlowLayout implements DrawingSource {
     private RecordContents contents = RecordContents.NONE;
     private Findings findings = Findings.NONE;
     private Predicate<DrawnElement> onPress = element -> false;
-    private @Nullable LogWords words;
+
     private boolean isWaiting;
     private List<Program> coming = List.of();
-
-    /// Writes the words of a lesson at a log.
-    public interface LogWords {
-        /// @param line above the cells. In a very low row it is the line of the readers
-        void add(PartitionView partition, LogDrawing log, Box line);
-
-        /// How long the logs of a topic will get.
-        long expected(String topic);
-
-        /// What the stage calls a client or a group.
-        String nameOf(String id);
-    }
 
     /// @param foot the height at the bottom left that stays free, for controls that lie over the
     ///   drawing
@@ -88,11 +76,6 @@ public final class FlowLayout implements DrawingSource {
     /// @param contents the records in the logs
     public void setContents(RecordContents contents) {
         this.contents = contents;
-    }
-
-    /// Gives each log a line for words.
-    public void setWords(LogWords words) {
-        this.words = words;
     }
 
     /// Gives a program that a lesson will start a card already, so that no other card moves then.
@@ -154,11 +137,21 @@ public final class FlowLayout implements DrawingSource {
     @Override
     public Drawing draw(DrawingInput input, TextMeasure measure) {
         DrawingBuilder drawing = new DrawingBuilder(measure);
-        return drawing.drawing(input.width(), draw(drawing, new TakenPlaces(), input));
+        Placer placer = new Placer(drawing, new TakenPlaces(drawing));
+        double height =
+                draw(
+                        drawing,
+                        placer,
+                        input,
+                        new StageScene(
+                                input.snapshot(), input.nowMs(), StageOptions.EXPLORE, List.of()));
+        placer.draw(new Box(0, 0, input.width(), height));
+        return drawing.drawing(input.width(), height);
     }
 
     /// @return the height of the picture
-    public double draw(DrawingBuilder drawing, TakenPlaces taken, DrawingInput input) {
+    public double draw(
+            DrawingBuilder drawing, Placer placer, DrawingInput input, StageScene scene) {
         List<Program> programs = new ArrayList<>(Programs.of(input.snapshot(), findings.own()));
         for (Program next : coming) {
             if (programs.stream()
@@ -169,7 +162,9 @@ public final class FlowLayout implements DrawingSource {
                 programs.add(next);
             }
         }
-        List<TopicView> topics = TopicOrder.of(input.snapshot(), programs);
+        List<TopicView> topics =
+                RetryTopics.afterTheirSources(
+                        TopicOrder.of(input.snapshot(), programs), input.snapshot());
         if (topics.isEmpty()) {
             isWaiting = false;
             drawing.emptyMessage(input.width(), input.height(), say("No topics yet"));
@@ -183,7 +178,7 @@ public final class FlowLayout implements DrawingSource {
                         .limit(PROGRAMS_MAX)
                         .toList();
         long version = contents.version();
-        Sheet sheet = new Sheet(drawing, taken, input, contents, findings, shown, words);
+        Sheet sheet = new Sheet(drawing, placer, input, contents, findings, shown, scene);
         double bottom = draw(sheet, topics.stream().limit(TOPICS_MAX).toList());
         if (topics.size() > TOPICS_MAX || programs.size() > PROGRAMS_MAX) {
             String more =

@@ -1,7 +1,6 @@
 package dev.vitrine.picture.frames.topics;
 
 import static dev.vitrine.picture.shapes.NumberFormats.grouped;
-import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.lesson.Sign;
@@ -17,7 +16,6 @@ import dev.vitrine.picture.logs.OffsetWindow;
 import dev.vitrine.picture.logs.RecordText;
 import dev.vitrine.picture.logs.ReplicaRole;
 import dev.vitrine.picture.logs.Signs;
-import dev.vitrine.picture.scene.ClientColours;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.DrawnElement;
@@ -26,8 +24,11 @@ import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.shapes.TextStyle;
 import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.picture.signs.LogLines;
+import dev.vitrine.picture.signs.Place;
+import dev.vitrine.picture.signs.marks.LogMarks;
+import dev.vitrine.picture.signs.rules.GroupRule;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
-import dev.vitrine.projection.snapshot.Snapshot.Lag;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
@@ -36,20 +37,16 @@ import dev.vitrine.run.RecordRow;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 
 /// One partition on the card of its topic: the leader's log, and below it the committed offsets.
 final class PartitionRow {
     /// The cells that a row has at most.
     private static final int COLUMNS_MAX = 48;
-
-    /// The groups whose offsets a row shows. Running groups come first.
-    private static final int GROUPS_MAX = 3;
 
     private static final int PAGES = 6;
     private static final double OFFSETS = 16;
@@ -57,6 +54,7 @@ final class PartitionRow {
     /// The line for words, and the room for a frame around the cells below it.
     private static final double WORDS = DrawingBuilder.PILL_HEIGHT + 3;
 
+    private static final double GROUP_LINE = MarkNames.LINE;
     private static final double BELOW = 5;
     private static final double AFTER_END = 8;
     private static final double SQUARE_PITCH = 12;
@@ -73,9 +71,7 @@ final class PartitionRow {
     private final int hue;
     private final @Nullable ReplicaView log;
     private final List<Findings.Mark> marks;
-    private final List<Reader> readers = new ArrayList<>();
-
-    private record Reader(GroupView group, Lag lag, Program program) {}
+    private final List<GroupView> groups;
 
     /// @param topicOrdinal decides the colour, which is the same as on the brokers
     PartitionRow(Sheet sheet, PartitionView partition, int topicOrdinal) {
@@ -90,9 +86,7 @@ final class PartitionRow {
                                 .max(Comparator.comparingLong(ReplicaView::logEndOffset))
                                 .orElse(null);
         marks = sheet.findings().at(partition.id());
-        sheet.programs().stream()
-                .sorted(Comparator.comparing(program -> !program.isHere()))
-                .forEach(this::addReader);
+        groups = sheet.scene().shownGroups().shown(partition.id());
     }
 
     /// That of a topic's first partition.
@@ -100,50 +94,28 @@ final class PartitionRow {
         return topicOrdinal * HUES_PER_TOPIC;
     }
 
-    private void addReader(Program program) {
-        GroupView group = sheet.snapshot().group(program.group());
-        boolean isMarked = marks.stream().anyMatch(Findings.Committed.class::isInstance);
-        if (group == null || readers.size() == GROUPS_MAX || isMarked) {
-            return;
-        }
-        group.lags().stream()
-                .filter(lag -> lag.id().equals(partition.id()))
-                .forEach(lag -> readers.add(new Reader(group, lag, program)));
-        if (sheet.words() != null
-                && program.reads().contains(id().topic())
-                && readers.stream().noneMatch(each -> each.program.equals(program))) {
-            // A group without members and commits has no lags.
-            readers.add(
-                    new Reader(
-                            group,
-                            new Lag(id(), Lag.UNKNOWN, partition.highWatermark(), Lag.UNKNOWN, ""),
-                            program));
-        }
-    }
-
     double height(Density density) {
         return density.cellHeight()
                 + (density.hasOffsets() ? OFFSETS : 2)
-                + (lines() + marks.size()) * MarkNames.LINE
+                + lines() * GROUP_LINE
+                + marks.size() * MarkNames.LINE
                 + wordsHeight(density)
                 + BELOW;
     }
 
-    /// In a lesson a reader has its line before it starts.
-    private long lines() {
-        return sheet.words() == null
-                ? readers.size()
-                : Math.clamp(
-                        sheet.programs().stream()
-                                .filter(each -> each.reads().contains(id().topic()))
-                                .count(),
-                        readers.size(),
-                        GROUPS_MAX);
+    /// In a lesson a group has its line before it starts.
+    private int lines() {
+        return showsPastCommit() ? 0 : sheet.scene().shownGroups().lines(id(), 1);
+    }
+
+    /// The present marks of the groups would contradict it.
+    private boolean showsPastCommit() {
+        return marks.stream().anyMatch(Findings.Committed.class::isInstance);
     }
 
     /// The line above the cells.
     double wordsHeight(Density density) {
-        return sheet.words() == null || !density.hasLineForWords() ? 0 : WORDS;
+        return !sheet.isLesson() || !density.hasLineForWords() ? 0 : WORDS;
     }
 
     private Subject replica() {
@@ -240,16 +212,17 @@ final class PartitionRow {
             writeOffsets(row, track);
         }
         double top = cells.bottom() + (density.hasOffsets() ? OFFSETS : 2);
-        FlowLayout.LogWords words = sheet.words();
-        if (words != null) {
-            words.add(
-                    partition,
-                    drawn,
-                    new Box(
-                            room.x(),
-                            above > 0 ? room.y() : top,
-                            room.width(),
-                            DrawingBuilder.PILL_HEIGHT));
+        if (!showsPastCommit()) {
+            LogLines heights =
+                    new LogLines(
+                            above, top - cells.bottom(), 0, 0, GROUP_LINE, lines(), 0, 1, false);
+            var _ =
+                    new LogMarks(sheet.scene(), sheet.contents(), sheet.placer(), Set.of())
+                            .add(partition, drawn, List.of(), heights);
+            lags(room, top + 2);
+        }
+        top += lines() * GROUP_LINE;
+        if (sheet.isLesson()) {
             sheet.drawing()
                     .sign(
                             row.id("log"),
@@ -267,9 +240,25 @@ final class PartitionRow {
         }
         Box lines = new Box(room.x(), top, room.width(), room.bottom() - BELOW - top);
         MarkNames names =
-                new MarkNames(sheet.drawing(), lines, Sheet.CARD, TextStyle.NAME, sheet.taken());
+                new MarkNames(
+                        sheet.drawing(), lines, Sheet.CARD, TextStyle.NAME, sheet.placer().taken());
         marks.forEach(mark -> draw(mark, track, names));
-        readers.forEach(reader -> draw(reader, track, names));
+    }
+
+    /// At the right end of each group's line.
+    private void lags(Box room, double top) {
+        List<GroupView> inOrder =
+                groups.stream().sorted(Comparator.comparing(GroupView::isShared)).toList();
+        for (int i = 0; i < inOrder.size(); i++) {
+            Place line =
+                    Place.rightIn(
+                            new Box(room.x(), top + i * GROUP_LINE, room.width(), GROUP_LINE),
+                            Sheet.CARD);
+            new GroupRule(sheet.scene(), inOrder.get(i))
+                    .lagIn(partition).stream()
+                            .filter(note -> note.isNamed() || !sheet.isLesson())
+                            .forEach(note -> sheet.placer().add(note, List.of(line)));
+        }
     }
 
     private void writeOffsets(LogRow row, LogTrack track) {
@@ -316,60 +305,6 @@ final class PartitionRow {
             case Findings.Committed committed -> LongStream.of(committed.offset());
             case Findings.Alike _ -> LongStream.empty();
         };
-    }
-
-    private void draw(Reader reader, LogTrack track, MarkNames names) {
-        Lag lag = reader.lag;
-        String text =
-                lag.committed() < 0
-                        ? say("nothing committed")
-                        : say("committed %s, lag %s", grouped(lag.committed()), grouped(lag.lag()));
-        if (reader.group.isShared()) {
-            text =
-                    lag.committed() < 0
-                            ? say("nothing fetched yet")
-                            : say(
-                                    "start offset %s, lag %s",
-                                    grouped(lag.committed()), grouped(lag.lag()));
-        }
-        String name =
-                sheet.lines(
-                                sheet.nameOf(reader.program.title()),
-                                TextStyle.NAME,
-                                track.box().width() / 3,
-                                1)
-                        .getFirst();
-        Words words =
-                new Words(
-                        "committed-" + partition.id() + "-" + reader.group.name(),
-                        readers.size() > 1 || sheet.words() != null ? name + ": " + text : text,
-                        ClientColours.ink(reader.group),
-                        new Subject.OfGroup(reader.group.name()));
-        Box box =
-                write(
-                        words,
-                        lag.committed() < 0 ? "" : MarkNames.COMMITTED,
-                        lag.committed(),
-                        track,
-                        names);
-        List<Subject> about =
-                Stream.concat(reader.program.about().stream(), Stream.of(replica())).toList();
-        if (box == null || sheet.words() == null) {
-            return;
-        }
-        for (Sign sign : List.of(Sign.COMMITTED, Sign.LAG)) {
-            sheet.drawing()
-                    .sign(
-                            sign.word() + "-of-" + words.id,
-                            text,
-                            box,
-                            new SignMeaning(sign, about, null, words.ink)
-                                    .at(
-                                            lag.committed(),
-                                            sign == Sign.LAG
-                                                    ? lag.highWatermark()
-                                                    : lag.committed() + 1));
-        }
     }
 
     /// @param subject what a click selects

@@ -82,7 +82,7 @@ final class ProgramCard {
         }
         if (!program.group().isEmpty() && !program.group().equals(program.title())) {
             fact(say("group %s", sheet.nameOf(program.group())), Ink.MUTED);
-        } else if (group != null && group.members().size() > (sheet.words() == null ? 0 : 1)) {
+        } else if (group != null && group.members().size() > (!sheet.isLesson() ? 0 : 1)) {
             fact(say("a group of %s {consumer|consumers}", group.members().size()), Ink.MUTED);
         }
         addRead();
@@ -106,7 +106,7 @@ final class ProgramCard {
     private void addRead() {
         List<ClientView> readers =
                 clients.stream().filter(each -> each.consumed() != null).toList();
-        if (sheet.words() != null && readers.size() > 1 && readers.size() <= READERS_MAX) {
+        if (sheet.isLesson() && readers.size() > 1 && readers.size() <= READERS_MAX) {
             for (ClientView each : readers) {
                 fact(
                         say("%s has read %s", sheet.nameOf(each.name()), grouped(read(each))),

@@ -1,34 +1,31 @@
 package dev.vitrine.picture.frames.topics;
 
 import dev.vitrine.picture.scene.RecordContents;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.DrawingInput;
 import dev.vitrine.picture.shapes.Ink;
 import dev.vitrine.picture.shapes.Shape;
-import dev.vitrine.picture.shapes.TakenPlaces;
 import dev.vitrine.picture.shapes.TextStyle;
 import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.picture.signs.Placer;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Subject;
-
-import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
 /// What all parts of one drawing need.
-///
-/// @param words null unless it is the stage of a lesson
 record Sheet(
         DrawingBuilder drawing,
-        TakenPlaces taken,
+        Placer placer,
         DrawingInput input,
         RecordContents contents,
         Findings findings,
         List<Program> programs,
-        FlowLayout.@Nullable LogWords words) {
+        StageScene scene) {
     /// The background of cards.
     static final Tint CARD = Tint.of(Ink.CARD);
 
@@ -44,7 +41,7 @@ record Sheet(
 
     /// What the picture calls a client or a group.
     String nameOf(String id) {
-        return words == null ? id : words.nameOf(id);
+        return scene.nameOf(id);
     }
 
     /// Whether such a thing is selected or pointed at.
@@ -103,5 +100,9 @@ record Sheet(
             }
         }
         return "";
+    }
+
+    boolean isLesson() {
+        return scene.options().isLesson();
     }
 }

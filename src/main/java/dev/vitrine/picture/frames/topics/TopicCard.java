@@ -137,12 +137,22 @@ final class TopicCard {
     private double pitch(double width, Density density) {
         List<RecordRow> records = rows.stream().flatMap(row -> row.records().stream()).toList();
         long count = rows.stream().mapToLong(PartitionRow::count).max().orElse(0);
-        FlowLayout.LogWords words = sheet.words();
+
         // In a lesson the cells keep their width while records come.
-        return words == null
+        return !sheet.isLesson()
                 ? CellWidths.pitch(sheet.drawing(), records, count, width, density)
                 : Math.clamp(
-                        Math.floor(width / Math.max(1, Math.max(count, words.expected(name())))),
+                        Math.floor(
+                                width
+                                        / Math.max(
+                                                1,
+                                                Math.max(
+                                                        count,
+                                                        sheet.scene()
+                                                                .outlook()
+                                                                .logs()
+                                                                .records()
+                                                                .getOrDefault(name(), 0L)))),
                         LESSON_PITCH_MIN,
                         LESSON_PITCH_MAX);
     }

@@ -6,19 +6,22 @@ import dev.vitrine.picture.frames.parts.WrappedPill;
 import dev.vitrine.picture.logs.RecordText;
 import dev.vitrine.picture.scene.Exchange;
 import dev.vitrine.picture.scene.Exchange.Kind;
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.Ink;
 import dev.vitrine.picture.shapes.Palette;
 import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.picture.shapes.TakenPlaces;
 import dev.vitrine.picture.shapes.Tint;
 import dev.vitrine.projection.snapshot.Delivery;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Draws an [Exchange] on a horizontal part of the producer's line.
 ///
@@ -62,13 +65,13 @@ final class ExchangeLane {
     /// @param card that of its broker
     ExchangeLane(
             DrawingBuilder measure,
-            StageContent content,
+            StageScene scene,
             Exchange exchange,
             double left,
             double right,
             Box card) {
         this.exchange = exchange;
-        this.hue = exchange.partitions().stream().mapToInt(content::hue).findFirst().orElse(0);
+        this.hue = exchange.partitions().stream().mapToInt(scene::hue).findFirst().orElse(0);
         this.left = left;
         this.card = card;
         this.right = right - END_BEND;
@@ -77,16 +80,16 @@ final class ExchangeLane {
         List<String> names = delivery.first().stream().map(RecordText::onCell).toList();
         double forCells = room - BEND - (exchange.kind().stopsRequest() ? AFTER_BAR + CLEAR : 0);
         RecordStrip strip =
-                exchange.showsRecords(content)
+                exchange.showsRecords(scene)
                         ? RecordStrip.of(measure, names, delivery.records(), forCells)
                         : null;
         this.cells = strip != null && strip.width() <= forCells + BEND ? strip : null;
         this.again = WrappedPill.of(measure, exchange.request(), room);
-        String words = exchange.answer(content.options());
+        String words = exchange.answer(scene.options());
         WrappedPill besideBend = WrappedPill.of(measure, words, room - TIP - BEND / 2);
         this.answer =
                 besideBend.isShown() ? besideBend : WrappedPill.of(measure, words, room - TIP);
-        this.barrier = WrappedPill.of(measure, exchange.barrier(content.options()), room);
+        this.barrier = WrappedPill.of(measure, exchange.barrier(scene.options()), room);
     }
 
     Exchange exchange() {
@@ -149,7 +152,7 @@ final class ExchangeLane {
 
     /// @param y of the line
     /// @return the box around the signs
-    Box draw(DrawingBuilder drawing, Palette palette, double y) {
+    Box draw(DrawingBuilder drawing, Palette palette, double y, TakenPlaces taken) {
         Kind kind = exchange.kind();
         Box records = cells == null ? null : drawCells(drawing, palette, cells, y);
         if (again.isShown()) {
@@ -186,7 +189,12 @@ final class ExchangeLane {
             Ink ink = exchange.barrierInk();
             if (barrier.isShown()) {
                 double x = Math.min(stop.centreX() - barrier.width() / 2, right - barrier.width());
-                Box words = barrier.at(Math.max(left + AIR, x), top + answerHeight());
+                // The wire of another producer may cross the lane.
+                Box words =
+                        Stream.of(Math.max(left + AIR, x), left + 1, right - barrier.width())
+                                .map(at -> barrier.at(at, top + answerHeight()))
+                                .min(Comparator.comparingDouble(taken::coveredBy))
+                                .orElseThrow();
                 barrier.draw(drawing, words, ink, true);
                 stop = stop.union(words);
             }

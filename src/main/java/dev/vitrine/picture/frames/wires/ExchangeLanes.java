@@ -5,7 +5,7 @@ import dev.vitrine.picture.frames.geometry.StageGeometry;
 import dev.vitrine.picture.frames.parts.ClientPlaces;
 import dev.vitrine.picture.scene.Exchange;
 import dev.vitrine.picture.scene.StageClient;
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 
@@ -31,22 +31,22 @@ public final class ExchangeLanes {
     /// From top to bottom. If not all have room, those of ended connections go first.
     static List<Placed> place(
             DrawingBuilder measure,
-            StageContent content,
+            StageScene scene,
             StageGeometry geometry,
             BrokerCards brokers,
             ClientPlaces places) {
         List<Placed> lanes = new ArrayList<>();
         double left = geometry.clients().right();
         double right = geometry.brokers().x();
-        for (Exchange each : Exchange.of(content)) {
+        for (Exchange each : Exchange.of(scene)) {
             Box card = brokers.card(each.node());
             Box own = places.left(each.producer().name());
             if (card != null && own != null) {
                 boolean isBehindOthers =
                         geometry.cards().stream().anyMatch(other -> other.right() < card.x());
                 double y = isBehindOthers ? geometry.besideRow(card, true) : endY(each, brokers);
-                ExchangeLane lane = new ExchangeLane(measure, content, each, left, right, card);
-                if (!isBehindOthers && StageClient.left(content).size() > 1) {
+                ExchangeLane lane = new ExchangeLane(measure, scene, each, left, right, card);
+                if (!isBehindOthers && StageClient.left(scene).size() > 1) {
                     // At the height of the log, a throttle would seem to stop the other producers
                     // too.
                     y = each.kind() == Exchange.Kind.THROTTLED ? Math.round(own.centreY()) : y;

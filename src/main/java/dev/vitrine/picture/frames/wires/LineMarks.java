@@ -9,7 +9,7 @@ import dev.vitrine.picture.shapes.Tint;
 import java.util.List;
 
 /// The barrier and the arrowhead on a line between a client and a broker.
-final class LineMarks {
+public final class LineMarks {
     static final double BAR_WIDTH = 6;
     static final double PEN = 2;
 
@@ -17,12 +17,12 @@ final class LineMarks {
 
     private LineMarks() {}
 
-    static Box barAt(double x, double y, double height) {
+    public static Box barAt(double x, double y, double height) {
         return new Box(
                 Math.round(x - BAR_WIDTH / 2), Math.round(y - height / 2), BAR_WIDTH, height);
     }
 
-    static void bar(DrawingBuilder drawing, Box box, Ink ink) {
+    public static void bar(DrawingBuilder drawing, Box box, Ink ink) {
         drawing.add(new Shape.Plate(box, BAR_WIDTH / 2, Tint.of(ink), null, 0, Shape.Dash.SOLID));
     }
 

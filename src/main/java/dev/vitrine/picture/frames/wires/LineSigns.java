@@ -1,6 +1,6 @@
 package dev.vitrine.picture.frames.wires;
 
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.Palette;
 import dev.vitrine.picture.shapes.Shape;
@@ -19,22 +19,22 @@ public final class LineSigns {
     public static void draw(
             DrawingBuilder drawing,
             Palette palette,
-            StageContent content,
+            StageScene scene,
             LinkLines lines,
             TakenPlaces taken) {
-        if (content.options().showsInternals()) {
+        if (scene.options().showsInternals()) {
             return;
         }
-        lines.lanes().forEach(each -> each.lane().draw(drawing, palette, each.y()));
-        new RequestBarriers(drawing, content, lines, taken).draw();
-        for (ClientView client : content.left()) {
+        lines.lanes().forEach(each -> each.lane().draw(drawing, palette, each.y(), taken));
+        new RequestBarriers(drawing, scene, lines, taken).draw();
+        for (ClientView client : scene.left()) {
             List<Shape.Wire> wires = lines.ofProducer(client.name());
             boolean hasLane =
                     lines.lanes().stream()
                             .map(each -> each.lane().exchange().producer().name())
                             .anyMatch(client.name()::equals);
             if (!hasLane && !wires.isEmpty()) {
-                UsualAnswer.of(content, client)
+                UsualAnswer.of(scene, client)
                         .ifPresent(note ->
                                 AnswerNote.draw(
                                         drawing, note, wires.getFirst(), lines.leftGap(), taken));

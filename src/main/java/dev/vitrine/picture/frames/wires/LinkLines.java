@@ -11,7 +11,7 @@ import dev.vitrine.picture.scene.Exchange;
 import dev.vitrine.picture.scene.Highlight;
 import dev.vitrine.picture.scene.PartitionUse;
 import dev.vitrine.picture.scene.Pipeline;
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.scene.StepNeeds;
 import dev.vitrine.picture.scene.ZoomLevel;
 import dev.vitrine.picture.shapes.Box;
@@ -85,7 +85,7 @@ public final class LinkLines implements Routes {
                     RequestApi.CONSUMER_GROUP_HEARTBEAT);
 
     private final DrawingBuilder drawing;
-    private final StageContent content;
+    private final StageScene scene;
     private final StageGeometry geometry;
     private final BrokerCards brokers;
     private final ClientPlaces places;
@@ -100,13 +100,13 @@ public final class LinkLines implements Routes {
 
     public LinkLines(
             DrawingBuilder drawing,
-            StageContent content,
+            StageScene scene,
             StageGeometry geometry,
             BrokerCards brokers,
             ClientPlaces places,
             Highlight highlight) {
         this.drawing = drawing;
-        this.content = content;
+        this.scene = scene;
         this.geometry = geometry;
         this.brokers = brokers;
         this.places = places;
@@ -114,21 +114,21 @@ public final class LinkLines implements Routes {
     }
 
     public void draw() {
-        if (!content.options().showsInternals()) {
+        if (!scene.options().showsInternals()) {
             useWires();
             return;
         }
 
-        for (ClientView client : content.left()) {
+        for (ClientView client : scene.left()) {
             Box box = places.left(client.name());
             if (box != null) {
                 leftWires(client, box);
             }
         }
-        for (GroupView group : content.groups()) {
+        for (GroupView group : scene.groups()) {
             groupWires(group);
         }
-        for (ClientView client : content.right()) {
+        for (ClientView client : scene.right()) {
             Box box = places.reader(client.name());
             if (box != null && client.isHere()) {
                 for (Link link : client.links()) {
@@ -145,12 +145,12 @@ public final class LinkLines implements Routes {
 
     /// One wire for each partition that a client uses. A lane replaces those to its broker.
     private void useWires() {
-        lanes = ExchangeLanes.place(drawing, content, geometry, brokers, places);
+        lanes = ExchangeLanes.place(drawing, scene, geometry, brokers, places);
         lanes.forEach(this::laneWire);
-        List<PartitionUse> uses = PartitionUse.of(content);
-        content.pipelines().forEach(this::pipelineWires);
-        for (ClientView client : content.left()) {
-            new Addresses(content, client)
+        List<PartitionUse> uses = PartitionUse.of(scene);
+        scene.pipelines().forEach(this::pipelineWires);
+        for (ClientView client : scene.left()) {
+            new Addresses(scene, client)
                     .bootstrap()
                     .filter(NodeView::isUp)
                     .map(broker -> toHeader(client.name(), broker.id(), true))
@@ -158,7 +158,7 @@ public final class LinkLines implements Routes {
         }
         for (PartitionUse use : uses) {
             Box card = brokers.card(use.node());
-            NodeView node = content.snapshot().node(use.node());
+            NodeView node = scene.snapshot().node(use.node());
             Box box = use.writes() ? places.left(use.client()) : places.reader(use.client());
             boolean hasLane = use.writes() && hasLane(use.client(), use.node());
             if (card == null
@@ -166,7 +166,7 @@ public final class LinkLines implements Routes {
                     || box == null
                     || hasLane
                     || (use.writes() && givesWay(use.client()))
-                    || Exchange.isDenied(content, use.client(), use.id().topic())) {
+                    || Exchange.isDenied(scene, use.client(), use.id().topic())) {
                 continue;
             }
             double y = StageGeometry.clamp(meanY(uses, use), box.y() + 12, box.bottom() - 12);
@@ -181,12 +181,12 @@ public final class LinkLines implements Routes {
     /// A consumer that writes has its card at the right, so these wires point to the left.
     private void pipelineWires(Pipeline pipeline) {
         Box box = places.reader(pipeline.reader().name());
-        for (PartitionUse use : PartitionUse.ofProducer(content, pipeline.writer())) {
+        for (PartitionUse use : PartitionUse.ofProducer(scene, pipeline.writer())) {
             Box card = brokers.card(use.node());
             if (box == null
                     || card == null
                     || !pipeline.reader().isHere()
-                    || !content.isUp(use.node())) {
+                    || !scene.isUp(use.node())) {
                 continue;
             }
             double end = brokers.wireY(use.node(), use.id()) - ABOVE_READERS;
@@ -212,8 +212,8 @@ public final class LinkLines implements Routes {
 
     /// The wires of a producer that has no part in the step would cross the lanes of the others.
     private boolean givesWay(String producer) {
-        StepNeeds needs = content.needs();
-        ClientView view = content.snapshot().client(producer);
+        StepNeeds needs = scene.needs();
+        ClientView view = scene.snapshot().client(producer);
         return needs != null
                 && !needs.now().isEmpty()
                 && !needs.now().contains(new Subject.OfClient(producer))
@@ -222,7 +222,7 @@ public final class LinkLines implements Routes {
                                 each -> !each.lane().exchange().producer().name().equals(producer))
                 && view != null
                 && !view.settings().containsKey("rate")
-                && !content.isOnItsWay(producer);
+                && !scene.isOnItsWay(producer);
     }
 
     private boolean hasLane(String client, int node) {
@@ -238,7 +238,7 @@ public final class LinkLines implements Routes {
         if (box == null || card == null) {
             return;
         }
-        boolean isBroken = exchange.kind().isBroken() || !content.isUp(exchange.node());
+        boolean isBroken = exchange.kind().isBroken() || !scene.isUp(exchange.node());
         Tint tint =
                 exchange.partitions().isEmpty()
                         ? Tint.of(Ink.FAINT)
@@ -280,8 +280,8 @@ public final class LinkLines implements Routes {
     }
 
     @Override
-    public boolean hasNamedCells() {
-        return geometry.level() == ZoomLevel.RECORDS || RowMeasures.hasNames(content, geometry);
+    public boolean hasNamedCells(TopicPartition id) {
+        return geometry.level() == ZoomLevel.RECORDS || RowMeasures.hasNames(scene, geometry);
     }
 
     /// The room between the producers and the brokers.
@@ -307,7 +307,7 @@ public final class LinkLines implements Routes {
 
     private void leftWires(ClientView client, Box box) {
         for (Link link : client.links()) {
-            NodeView node = content.snapshot().node(link.node());
+            NodeView node = scene.snapshot().node(link.node());
             Box card = brokers.card(link.node());
             if (node == null || card == null) {
                 continue;
@@ -327,7 +327,7 @@ public final class LinkLines implements Routes {
     /// Whether a broker stopped a short time ago, while the client was using it.
     private boolean isBroken(Link link, NodeView node) {
         return link.lastAtMs() >= node.sinceMs() - BROKEN_FRESH_MS
-                && content.nowMs() - node.sinceMs() <= BROKEN_MS;
+                && scene.nowMs() - node.sinceMs() <= BROKEN_MS;
     }
 
     /// A producer's idle connection has no wire.
@@ -339,14 +339,14 @@ public final class LinkLines implements Routes {
     private void groupWires(GroupView group) {
         for (MemberView member : group.members()) {
             Box box = places.member(group.name(), member.memberId());
-            ClientView client = content.snapshot().client(member.clientId());
+            ClientView client = scene.snapshot().client(member.clientId());
             if (box == null || client == null || !client.isHere()) {
                 continue;
             }
             for (Link link : client.links()) {
                 List<TopicPartition> read = new ArrayList<>();
                 for (TopicPartition id : member.assignment()) {
-                    if (PartitionUse.source(content, client, id) == link.node()) {
+                    if (PartitionUse.source(scene, client, id) == link.node()) {
                         read.add(id);
                     }
                 }
@@ -357,7 +357,7 @@ public final class LinkLines implements Routes {
         }
         Box box = places.group(group.name());
         Box card = brokers.card(group.coordinator());
-        NodeView coordinator = content.snapshot().node(group.coordinator());
+        NodeView coordinator = scene.snapshot().node(group.coordinator());
         if (box != null
                 && card != null
                 && coordinator != null
@@ -372,7 +372,7 @@ public final class LinkLines implements Routes {
 
     private void readWires(String client, Link link, List<TopicPartition> read, Box box) {
         Box card = brokers.card(link.node());
-        if (card != null && content.isUp(link.node()) && link.connections() > 0) {
+        if (card != null && scene.isUp(link.node()) && link.connections() > 0) {
             requestWires(client, link, false, read, box, card);
         }
     }
@@ -386,13 +386,13 @@ public final class LinkLines implements Routes {
             List<TopicPartition> used,
             Box box,
             Box card) {
-        TopicPartition opened = content.opened();
+        TopicPartition opened = scene.opened();
         if (opened != null && !used.contains(opened)) {
             return;
         }
         List<TopicPartition> ids = opened == null ? used : List.of(opened);
-        if (content.snapshot().rights().denials().containsKey(client)
-                && ids.stream().allMatch(id -> Exchange.isDenied(content, client, id.topic()))) {
+        if (scene.snapshot().rights().denials().containsKey(client)
+                && ids.stream().allMatch(id -> Exchange.isDenied(scene, client, id.topic()))) {
             return;
         }
         double width = width(link.requestsPerSecond());
@@ -450,7 +450,7 @@ public final class LinkLines implements Routes {
     }
 
     private Tint hueTint(TopicPartition id, double share) {
-        return Tint.mix(Ink.hue(content.hue(id)), share, Ink.STAGE);
+        return Tint.mix(Ink.hue(scene.hue(id)), share, Ink.STAGE);
     }
 
     /// Grows with the logarithm of the request rate.
@@ -463,8 +463,8 @@ public final class LinkLines implements Routes {
     @Override
     public @Nullable Route ofRecords(String client, int node, boolean writes, TopicPartition id) {
         Shape.Wire own = wires.get(new Key(client, node, writes, id));
-        ClientView view = content.snapshot().client(client);
-        GroupView group = view == null ? null : content.snapshot().group(view.group());
+        ClientView view = scene.snapshot().client(client);
+        GroupView group = view == null ? null : scene.snapshot().group(view.group());
         boolean readsOthers =
                 wires.keySet().stream()
                         .anyMatch(key ->
@@ -482,13 +482,7 @@ public final class LinkLines implements Routes {
 
     @Override
     public @Nullable Route ofCopies(int leader, int follower, TopicPartition id) {
-        return CopyLines.pastOthers(content, geometry, leader, follower);
-    }
-
-    @Override
-    public @Nullable Route ofRequest(Message message) {
-        Shape.Wire wire = wireOf(message);
-        return wire == null ? null : Route.of(wire);
+        return CopyLines.pastOthers(scene, geometry, leader, follower);
     }
 
     /// The path between a client and a broker, from left to right; null when one of them is not on
@@ -520,7 +514,7 @@ public final class LinkLines implements Routes {
     }
 
     private @Nullable Box rightBox(String client) {
-        for (GroupView group : content.groups()) {
+        for (GroupView group : scene.groups()) {
             for (MemberView member : group.members()) {
                 if (member.clientId().equals(client)) {
                     return places.member(group.name(), member.memberId());
@@ -543,14 +537,9 @@ public final class LinkLines implements Routes {
         return places.left(client) != null && !(reads && rightBox(client) != null);
     }
 
-    @Override
-    public boolean isFromLeft(Message message) {
-        return isAtLeft(message.from(), message.api());
-    }
-
     /// The wire of a request; null for none.
-    Shape.@Nullable Wire wireOf(Message message) {
-        boolean left = isFromLeft(message);
+    private Shape.@Nullable Wire wireOf(Message message) {
+        boolean left = isAtLeft(message.from(), message.api());
         for (TopicPartition id : message.about()) {
             Shape.Wire wire = wires.get(new Key(message.from(), message.to(), left, id));
             if (wire != null) {

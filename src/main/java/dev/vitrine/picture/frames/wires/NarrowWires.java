@@ -7,7 +7,7 @@ import dev.vitrine.picture.frames.geometry.StageGeometry;
 import dev.vitrine.picture.frames.parts.ClientPlaces;
 import dev.vitrine.picture.scene.Exchange;
 import dev.vitrine.picture.scene.PartitionUse;
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.scene.ZoomLevel;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawingBuilder;
@@ -24,7 +24,7 @@ import java.util.List;
 /// The wires of the cards on a narrow stage. A producer's wire runs down at the left of the
 /// brokers, and a consumer's at their right.
 public record NarrowWires(
-        StageContent content, StageGeometry geometry, BrokerCards brokers, ClientPlaces places)
+        StageScene scene, StageGeometry geometry, BrokerCards brokers, ClientPlaces places)
         implements Routes {
     private static final double WIDTH = 2;
     private static final double SHARE = 0.85;
@@ -33,14 +33,13 @@ public record NarrowWires(
     private static final double AIR = 12;
 
     public void draw(DrawingBuilder drawing) {
-        for (PartitionUse use : PartitionUse.of(content)) {
+        for (PartitionUse use : PartitionUse.of(scene)) {
             List<Point> way = way(use.client(), use.node(), use.writes(), use.id());
             boolean isOpen =
-                    content.isUp(use.node())
-                            && !Exchange.isDenied(content, use.client(), use.id().topic());
+                    scene.isUp(use.node())
+                            && !Exchange.isDenied(scene, use.client(), use.id().topic());
             Tint tint =
-                    Tint.mix(
-                            isOpen ? Ink.hue(content.hue(use.id())) : Ink.DANGER, SHARE, Ink.STAGE);
+                    Tint.mix(isOpen ? Ink.hue(scene.hue(use.id())) : Ink.DANGER, SHARE, Ink.STAGE);
             if (!way.isEmpty()) {
                 drawing.add(
                         new Shape.Path(
@@ -57,7 +56,7 @@ public record NarrowWires(
     private List<Point> way(String client, int node, boolean writes, TopicPartition id) {
         Box card = brokers.card(node);
         Box own = writes ? places.left(client) : places.reader(client);
-        if (card == null || own == null || !content.isShown(id.topic())) {
+        if (card == null || own == null || !scene.isShown(id.topic())) {
             return List.of();
         }
         double y = brokers.wireY(node, id);
@@ -89,11 +88,11 @@ public record NarrowWires(
 
     @Override
     public @Nullable Route ofCopies(int leader, int follower, TopicPartition id) {
-        return CopyLines.pastOthers(content, geometry, leader, follower);
+        return CopyLines.pastOthers(scene, geometry, leader, follower);
     }
 
     @Override
-    public boolean hasNamedCells() {
+    public boolean hasNamedCells(TopicPartition id) {
         return geometry.level() == ZoomLevel.RECORDS;
     }
 }

@@ -8,7 +8,7 @@ import dev.vitrine.picture.frames.cards.BrokerCards;
 import dev.vitrine.picture.frames.geometry.StageGeometry;
 import dev.vitrine.picture.frames.parts.ClientPlaces;
 import dev.vitrine.picture.frames.parts.WrappedPill;
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.scene.ZoomLevel;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawingBuilder;
@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 /// at a barrier before the broker.
 public record RefusedLines(
         DrawingBuilder drawing,
-        StageContent content,
+        StageScene scene,
         StageGeometry geometry,
         BrokerCards brokers,
         ClientPlaces places,
@@ -49,23 +49,23 @@ public record RefusedLines(
     private static final double BEND = 24;
 
     /// Whether a side needs that room. A lesson with ACLs keeps it, so that no card moves.
-    public static boolean needsRoom(StageContent content, boolean atLeft) {
-        Rights rights = content.snapshot().rights();
-        if (content.options().isLesson()
-                && (content.outlook().hasRights() || !rights.acls().isEmpty())) {
+    public static boolean needsRoom(StageScene scene, boolean atLeft) {
+        Rights rights = scene.snapshot().rights();
+        if (scene.options().isLesson()
+                && (scene.outlook().hasRights() || !rights.acls().isEmpty())) {
             return true;
         }
         return !rights.denials().isEmpty()
-                && content.clients().stream()
+                && scene.clients().stream()
                         .anyMatch(client ->
                                 rights.denials().containsKey(client.name())
                                         && atLeft == (client.produces() || !client.consumes()));
     }
 
     public void draw() {
-        Map<String, Denial> denials = content.snapshot().rights().denials();
+        Map<String, Denial> denials = scene.snapshot().rights().denials();
 
-        for (ClientView client : denials.isEmpty() ? List.<ClientView>of() : content.clients()) {
+        for (ClientView client : denials.isEmpty() ? List.<ClientView>of() : scene.clients()) {
             Denial denial = denials.get(client.name());
             if (denial != null) {
                 draw(client.name(), client.topics(), denial);
@@ -132,7 +132,7 @@ public record RefusedLines(
         if (card == null) {
             return y;
         }
-        List<PartitionView> rows = content.rowsOn(denial.node());
+        List<PartitionView> rows = scene.rowsOn(denial.node());
         Predicate<PartitionView> isDenied =
                 row -> denial instanceof Denial.OfRight right && right.isOfTopic(row.id().topic());
         boolean namesRow = rows.stream().anyMatch(isDenied);

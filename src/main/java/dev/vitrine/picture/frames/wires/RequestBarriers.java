@@ -12,7 +12,7 @@ import dev.vitrine.picture.scene.Durations;
 import dev.vitrine.picture.scene.Exchange;
 import dev.vitrine.picture.scene.NamedElements;
 import dev.vitrine.picture.scene.PartitionUse;
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.Ink;
@@ -44,7 +44,7 @@ import java.util.stream.Stream;
 /// @param lines as they were drawn
 
 public record RequestBarriers(
-        DrawingBuilder drawing, StageContent content, LinkLines lines, TakenPlaces taken) {
+        DrawingBuilder drawing, StageScene scene, LinkLines lines, TakenPlaces taken) {
     private static final double BAR = 22;
     private static final double AIR = 2;
 
@@ -62,20 +62,20 @@ public record RequestBarriers(
 
     /// Whether the words at the line of a consumer need room. The room stays for the chapter, or
     /// while a quota does, so that no card moves with each pause.
-    public static boolean needsRoom(StageContent content) {
-        return !content.options().showsInternals()
-                && (content.snapshot().throttling().quotas().stream()
+    public static boolean needsRoom(StageScene scene) {
+        return !scene.options().showsInternals()
+                && (scene.snapshot().throttling().quotas().stream()
                                 .anyMatch(each ->
                                         each.key().equals(QuotaKey.CONSUMER_BYTE_RATE.text()))
-                        || (content.chapterNames(Sign.THROTTLED) && content.hasConsumers())
-                        || content.references().anyMatch(each -> isAtConsumer(each, content)));
+                        || (scene.chapterNames(Sign.THROTTLED) && scene.hasConsumers())
+                        || scene.references().anyMatch(each -> isAtConsumer(each, scene)));
     }
 
-    private static boolean isAtConsumer(Reference reference, StageContent content) {
+    private static boolean isAtConsumer(Reference reference, StageScene scene) {
         return reference.sign() == Sign.BARRIER
                 && Stream.concat(
-                                content.outlook().consumers().stream().map(ConsumerPlan::name),
-                                content.clients().stream()
+                                scene.outlook().consumers().stream().map(ConsumerPlan::name),
+                                scene.clients().stream()
                                         .filter(ClientView::consumes)
                                         .map(ClientView::name))
                         .anyMatch(
@@ -85,9 +85,9 @@ public record RequestBarriers(
     void draw() {
         Set<Ends> drawn = new HashSet<>();
         List<Barrier> barriers = new ArrayList<>();
-        for (PartitionUse use : PartitionUse.of(content)) {
+        for (PartitionUse use : PartitionUse.of(scene)) {
             if (!use.writes()
-                    && Exchange.isCut(content, use.client(), use.node())
+                    && Exchange.isCut(scene, use.client(), use.node())
                     && drawn.add(new Ends(use.client(), use.node()))) {
                 List<Shape.Wire> wires = lines.ofReader(use.client(), use.node());
                 barriers.add(
@@ -99,7 +99,7 @@ public record RequestBarriers(
                                 Sign.BARRIER));
             }
         }
-        for (Held frame : content.snapshot().traffic().heldByFaults()) {
+        for (Held frame : scene.snapshot().traffic().heldByFaults()) {
             Ends ends =
                     new Ends(
                             frame.client(),
@@ -108,7 +108,7 @@ public record RequestBarriers(
                 barriers.add(held(ends, RequestApi.of(frame.apiKey())));
             }
         }
-        for (Throttling.Client each : content.snapshot().throttling().clients()) {
+        for (Throttling.Client each : scene.snapshot().throttling().clients()) {
             Ends ends = new Ends(each.last().clientId(), each.last().node());
             if (each.isPausing() && each.isOf(QuotaKey.CONSUMER_BYTE_RATE) && drawn.add(ends)) {
                 String text =
@@ -127,7 +127,8 @@ public record RequestBarriers(
         barriers.forEach(each -> bars.put(each, bars(each)));
         bars.forEach((each, its) -> its.forEach(bar -> LineMarks.bar(drawing, bar, ink(each))));
         // The words come last, so that they keep away from all bars and lines.
-        bars.forEach((each, its) -> words(each, Box.union(its)));
+        Set<String> written = new HashSet<>();
+        bars.forEach((each, its) -> words(each, Box.union(its), written));
     }
 
     private Barrier held(Ends ends, RequestApi api) {
@@ -144,7 +145,7 @@ public record RequestBarriers(
     }
 
     private Ink ink(Barrier barrier) {
-        return Exchange.isCut(content, barrier.ends.client, barrier.ends.node)
+        return Exchange.isCut(scene, barrier.ends.client, barrier.ends.node)
                 ? Ink.DANGER_TEXT
                 : Ink.WARNING_TEXT;
     }
@@ -205,15 +206,20 @@ public record RequestBarriers(
     }
 
     /// @param all the box around its bars
-    private void words(Barrier barrier, Box all) {
+    /// @param written what stands at each side of each broker already. The bars of a group need it
+    ///   only once
+    private void words(Barrier barrier, Box all, Set<String> written) {
         Ends ends = barrier.ends;
         boolean atLeft = barrier.atLeft;
         Ink ink = ink(barrier);
         Box whole = all.inset(-(NamedElements.SIDE_MIN - LineMarks.BAR_WIDTH) / 2);
         WrappedPill pill = pill(barrier);
         Shape.Wire first = barrier.wires.getFirst();
-        Box words = beside(barrier, all).orElse(null);
-        if (words != null) {
+        boolean isRepeat =
+                !written.add(ends.node + barrier.text + atLeft)
+                        && !scene.names(new Subject.OfClient(ends.client));
+        Box words = isRepeat ? all : beside(barrier, all).orElse(null);
+        if (words != null && !isRepeat) {
             pill.draw(drawing, words, ink, true);
         }
         // Between other lines, the words stand on their own line, at the side of the broker.
@@ -224,11 +230,11 @@ public record RequestBarriers(
         if (words == null
                 && pill.isShown()
                 && barrier.wires.size() == 1
-                && taken.hasNoText(onLine)) {
+                && taken.hasOnlyLines(onLine.inset(AIR))) {
             pill.draw(drawing, onLine, ink, true);
             words = onLine;
         }
-        if (words == null && content.names(barrier.sign)) {
+        if (words == null && scene.names(barrier.sign)) {
             Box area =
                     new Box(
                             0,
@@ -251,7 +257,7 @@ public record RequestBarriers(
         List<Subject> about = new ArrayList<>();
         about.add(new Subject.OfClient(ends.client));
         about.add(new Subject.OfNode(ends.node));
-        ClientView client = content.snapshot().client(ends.client);
+        ClientView client = scene.snapshot().client(ends.client);
         if (client != null && !client.group().isEmpty()) {
             about.add(new Subject.OfGroup(client.group()));
         }

@@ -2,8 +2,6 @@ package dev.vitrine.picture.frames.wires;
 
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.picture.shapes.Route;
-import dev.vitrine.projection.snapshot.RequestApi;
-import dev.vitrine.projection.snapshot.Snapshot.Message;
 
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +22,7 @@ public interface Routes {
                 }
 
                 @Override
-                public boolean hasNamedCells() {
+                public boolean hasNamedCells(TopicPartition id) {
                     return false;
                 }
             };
@@ -40,22 +38,10 @@ public interface Routes {
     /// From a leader to a follower; also null where each cell moves straight to its place.
     @Nullable Route ofCopies(int leader, int follower, TopicPartition id);
 
-    /// It leads to the broker if the request [#isFromLeft], and otherwise away from it.
-    default @Nullable Route ofRequest(Message message) {
-        boolean writes = isFromLeft(message);
-        // An answer to a Fetch for several partitions does not say which of them had records.
-        boolean isKnown =
-                writes
-                        ? !message.about().isEmpty()
-                        : RequestApi.of(message.api()).fetches() && message.about().size() == 1;
-        return isKnown
-                ? ofRecords(message.from(), message.to(), writes, message.about().getFirst())
-                : null;
-    }
+    boolean hasNamedCells(TopicPartition id);
 
-    default boolean isFromLeft(Message message) {
-        return RequestApi.of(message.api()) == RequestApi.PRODUCE;
+    /// Whether copies travel within the brokers' cards, and not beside them.
+    default boolean hasCopyLanes() {
+        return false;
     }
-
-    boolean hasNamedCells();
 }

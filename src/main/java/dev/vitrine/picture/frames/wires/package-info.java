@@ -1,3 +1,3 @@
 /// The lines between clients and brokers ([LinkLines], [ExchangeLanes]), and what moves on their
-/// [Routes]: `RecordDots` in lessons, `RequestDots` and [HeldFrames] in free play.
+/// [Routes]: the records of `motion`, and in free play [HeldFrames].
 package dev.vitrine.picture.frames.wires;

@@ -10,7 +10,7 @@ import dev.vitrine.picture.motion.timing.RecordFlow.Kind;
 import dev.vitrine.picture.motion.timing.RecordFlow.Way;
 import dev.vitrine.picture.scene.BatchSigns;
 import dev.vitrine.picture.scene.RecordContents;
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.DrawingInput;
@@ -38,13 +38,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// Draws the records of a lesson on their way, as cells with their names: along a client's wire, or
-/// from the leader's row to a follower's. An answer travels as a word. Where the logs have no named
-/// cells, both are dots.
+/// Draws the records on their way, as cells with their names: along a client's wire, or from the
+/// leader's row to a follower's. An answer travels as a word. Where the logs have no named cells,
+/// both are dots.
 ///
 /// @param replicas a shape for each replica
 public record RecordDots(
-        Routes routes, StageContent content, RecordContents contents, List<ReplicaShape> replicas) {
+        Routes routes, StageScene scene, RecordContents contents, List<ReplicaShape> replicas) {
     private static final double DOT = 6;
     private static final double HALO = 10;
     private static final double AIR = 2;
@@ -100,7 +100,7 @@ public record RecordDots(
 
     private boolean coversRecord(Way way, Box box, List<DrawnElement> elements) {
         Box inner = box.inset(AIR);
-        return routes.hasNamedCells()
+        return routes.hasNamedCells(way.id())
                 && elements.stream()
                         .anyMatch(each ->
                                 each.role() == DrawnElement.Role.RECORD
@@ -130,7 +130,7 @@ public record RecordDots(
             DrawingInput input,
             List<DrawnElement> elements) {
         Traveller named = null;
-        if (routes.hasNamedCells()) {
+        if (routes.hasNamedCells(way.id())) {
             if (way.kind() == Kind.ANSWER) {
                 named = answer(drawing, way, at);
             } else if (way.kind() == Kind.COPY && lane(way) == null) {
@@ -149,7 +149,7 @@ public record RecordDots(
         double height = DrawingBuilder.PILL_HEIGHT;
         double x = centre(way, at, width);
         double y =
-                lane(way) != null || content.isNarrow()
+                lane(way) != null || scene.isNarrow()
                         ? at.y()
                         : at.y() - (RecordStrip.HEIGHT + height) / 2 - AIR;
         return new Traveller(
@@ -166,7 +166,7 @@ public record RecordDots(
             List<DrawnElement> elements) {
         RecordStrip strip = RecordStrip.of(drawing, names(way), count(way), STRIP_MAX);
         double left = centre(way, at, strip.width()) - strip.width() / 2;
-        if (way.kind() == Kind.COPY && !content.isGrid()) {
+        if (way.kind() == Kind.COPY && !routes.hasCopyLanes()) {
             // It passes beside the cards.
             for (DrawnElement each : elements) {
                 if (each.role() == DrawnElement.Role.BROKER) {
@@ -178,7 +178,7 @@ public record RecordDots(
             }
         }
         Box box = strip.box(left, at.y());
-        int hue = content.hue(way.id());
+        int hue = scene.hue(way.id());
         return new Traveller(
                 box,
                 () -> {
@@ -194,7 +194,7 @@ public record RecordDots(
     private double centre(Way way, Point at, double width) {
         Point from = at(way, 0);
         Point to = at(way, 1);
-        if (from == null || to == null || content.isNarrow()) {
+        if (from == null || to == null || scene.isNarrow()) {
             return at.x();
         }
         double middle = (from.x() + to.x()) / 2;
@@ -216,12 +216,12 @@ public record RecordDots(
                 && size != null
                 && place.batchOffset() == way.from()
                 && size.batchRecords() == count(way)
-                && new BatchSigns(content).areTheSubject();
+                && new BatchSigns(scene).areTheSubject();
     }
 
     private @Nullable ReplicaView log(Way way) {
         PartitionView partition =
-                content.snapshot().partition(way.id().topic(), way.id().partition());
+                scene.snapshot().partition(way.id().topic(), way.id().partition());
         return partition == null ? null : partition.log(way.node());
     }
 
@@ -270,7 +270,7 @@ public record RecordDots(
                 cells.put(box, each.text());
             }
         }
-        int hue = content.hue(way.id());
+        int hue = scene.hue(way.id());
         return cells.isEmpty()
                 ? null
                 : new Traveller(
@@ -319,7 +319,7 @@ public record RecordDots(
 
     private Traveller dot(DrawingBuilder drawing, Way way, Point at) {
         boolean isAnswer = way.kind() == Kind.ANSWER;
-        Ink ink = isAnswer ? Ink.GOOD : Ink.hue(content.hue(way.id()));
+        Ink ink = isAnswer ? Ink.GOOD : Ink.hue(scene.hue(way.id()));
         double radius = isAnswer ? ANSWER : DOT;
         Shape dot =
                 new Shape.Dot(

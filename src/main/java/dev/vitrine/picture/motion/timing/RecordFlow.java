@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.vitrine.event.Event.TableChanged;
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.projection.snapshot.FetchPosition;
 import dev.vitrine.projection.snapshot.PartitionPast.Write;
 import dev.vitrine.projection.snapshot.RequestApi;
 import dev.vitrine.projection.snapshot.ShareSpan;
@@ -268,8 +269,11 @@ public final class RecordFlow {
             }
             if (client.consumed() != null && !new ShownConsumer(client.settings()).isShared()) {
                 takeReads(now, client, client.consumed(), reads, atMs);
+            } else if (!client.inApp()) {
+                takeFetches(now, client, atMs);
             }
         }
+        forgetWhatIsGone(now);
         now.diagnostics().tables().forEach(table -> takeTable(table, atMs));
         for (GroupView group : now.groups()) {
             if (group.isShared()) {
@@ -290,6 +294,43 @@ public final class RecordFlow {
                 long storedAtMs = stored == null ? atMs : stored.whenReached(lag.committed(), atMs);
                 its.computeIfAbsent(lag.id(), _ -> new Track())
                         .set(lag.committed(), Math.max(readAtMs, storedAtMs));
+            }
+        }
+    }
+
+    private void forgetWhatIsGone(Snapshot now) {
+        List.of(ends, highWatermarks)
+                .forEach(tracks ->
+                        tracks.keySet().removeIf(each -> now.topic(each.id.topic()) == null));
+        List.of(acknowledged, consumed)
+                .forEach(tracks -> tracks.keySet().removeIf(client -> now.client(client) == null));
+        List.of(committed, delivered)
+                .forEach(tracks -> tracks.keySet().removeIf(group -> now.group(group) == null));
+    }
+
+    /// A program from outside has no ledger. The answers to its fetches say what it got.
+    private void takeFetches(Snapshot now, ClientView client, long atMs) {
+        if (seen == null || atMs == Long.MIN_VALUE) {
+            return;
+        }
+        for (TopicPartition id :
+                client.links().stream()
+                        .flatMap(link -> link.fetched().stream())
+                        .distinct()
+                        .toList()) {
+            FetchPosition is = now.usage().reading(client.name(), id);
+            FetchPosition was = seen.usage().reading(client.name(), id);
+            long count = is == null ? 0 : is.records() - (was == null ? 0 : was.records());
+            if (is != null && count > 0) {
+                Track track = consumed.computeIfAbsent(client.name(), _ -> new Track());
+                track.set(
+                        track.last() + count,
+                        takeRead(
+                                now,
+                                client,
+                                id,
+                                new Snapshot.Range(is.position() - count, is.position()),
+                                atMs));
             }
         }
     }
@@ -508,15 +549,22 @@ public final class RecordFlow {
         for (ReadRun run : reads.since(client.name(), known)) {
             if (run.before() < totals.consumed()) {
                 ReadRun reported = run.upTo(totals.consumed());
-                track.set(reported.after(), takeRead(now, client, reported, atMs));
+                track.set(
+                        reported.after(),
+                        takeRead(
+                                now,
+                                client,
+                                run.id(),
+                                new Snapshot.Range(reported.from(), reported.to()),
+                                atMs));
             }
         }
         track.set(totals.consumed(), atMs);
     }
 
     /// @return when the records arrive
-    private long takeRead(Snapshot now, ClientView client, ReadRun run, long atMs) {
-        TopicPartition id = run.id();
+    private long takeRead(
+            Snapshot now, ClientView client, TopicPartition id, Snapshot.Range run, long atMs) {
         PartitionView partition = now.partition(id.topic(), id.partition());
         if (partition == null) {
             return atMs;

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 
 /// A bracket and a bar for the bytes of each stored batch. The outline of a bar is the size without
 /// compression. All bars of a log have the same scale.
-record BatchBytes(SignLines lines, Ink ink) {
+record BatchBytes(LogSlot lines, Ink ink) {
     /// Keeps the brackets of neighbours apart.
     private static final double INSET = 2;
 
@@ -59,7 +59,7 @@ record BatchBytes(SignLines lines, Ink ink) {
 
     private Box span(Box line, StoredBatch batch) {
         Box cells = lines.at(line, batch.from(), batch.to());
-        return SignLines.in(line, cells.x() + INSET, cells.width() - 2 * INSET);
+        return LogSlot.in(line, cells.x() + INSET, cells.width() - 2 * INSET);
     }
 
     private void draw(StoredBatch batch, Box span, double perByte, List<Subject> about) {
@@ -76,26 +76,26 @@ record BatchBytes(SignLines lines, Ink ink) {
         drawing.add(new Shape.Plate(whole, RADIUS, null, fill, 1, Shape.Dash.DASHED));
         drawing.add(
                 new Shape.Plate(
-                        SignLines.in(whole, whole.x(), width),
+                        LogSlot.in(whole, whole.x(), width),
                         RADIUS,
                         fill,
                         null,
                         0,
                         Shape.Dash.SOLID));
-        Box bar = SignLines.in(whole, whole.x(), width);
+        Box bar = LogSlot.in(whole, whole.x(), width);
         List<String> texts = texts(batch);
         write(
                 texts,
                 bar,
                 List.of(
                         bar,
-                        SignLines.in(whole, bar.right(), whole.right() - bar.right()),
-                        SignLines.in(whole, whole.right(), span.right() - whole.right())));
+                        LogSlot.in(whole, bar.right(), whole.right() - bar.right()),
+                        LogSlot.in(whole, whole.right(), span.right() - whole.right())));
         for (Sign sign : List.of(Sign.BATCH, Sign.BATCH_BYTES)) {
             Box box =
                     sign == Sign.BATCH
                             ? span.union(lines.track().cell(batch.from()))
-                            : SignLines.in(whole, span.x(), span.width());
+                            : LogSlot.in(whole, span.x(), span.width());
             drawing.sign(
                     lines.log().row().id(sign.word()) + "-" + batch.from(),
                     sign == Sign.BATCH ? say("one batch") : texts.getFirst(),

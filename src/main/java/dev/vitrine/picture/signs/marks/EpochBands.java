@@ -4,7 +4,6 @@ import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.event.Event.EpochStart;
 import dev.vitrine.lesson.Sign;
-import dev.vitrine.picture.frames.geometry.RecordMeasures;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.Ink;
@@ -35,8 +34,8 @@ record EpochBands(LogSigns signs) {
 
     private void band(Box cells, int epoch, long from, long to) {
         DrawingBuilder drawing = signs.drawing();
-        double top = cells.bottom() + RecordMeasures.READ + RecordMeasures.OFFSETS + 1;
-        Box band = new Box(cells.x(), top, cells.width(), RecordMeasures.MARK);
+        double top = cells.bottom() + signs.slot().heights().offsets() + 1;
+        Box band = new Box(cells.x(), top, cells.width(), signs.slot().heights().epochs());
 
         int hue = Ink.hueOfEpoch(epoch);
         Ink ink = Ink.hueText(hue);

@@ -7,7 +7,7 @@ import dev.vitrine.picture.logs.Detail;
 import dev.vitrine.picture.logs.LogDrawing;
 import dev.vitrine.picture.logs.OffsetWindow;
 import dev.vitrine.picture.scene.Replication;
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.Ink;
@@ -29,20 +29,20 @@ import java.util.stream.Stream;
 /// that are lost, the epochs, and the names of its lines.
 ///
 /// @param lines those in which a name may stand
-record LogSigns(Replication replication, LogDrawing drawn, Placer placer, List<Box> lines) {
+record LogSigns(Replication replication, LogSlot slot, List<Box> lines) {
     static final TextStyle STYLE = TextStyle.STRONG;
     private static final double RADIUS = 5;
     private static final double EDGE = 1.5;
     private static final double WASH = 0.12;
 
     void draw() {
-        StageContent content = replication.content();
+        StageScene scene = replication.scene();
         Range missing = replication.missing(log());
         if (missing.size() > 0) {
-            drawn.track().signs().add(say("%s behind", NumberFormats.grouped(missing.size())));
+            drawn().track().signs().add(say("%s behind", NumberFormats.grouped(missing.size())));
         }
         // Truncated records keep their places.
-        if (window().detail() != Detail.BAR && drawn.row().end() <= missing.from()) {
+        if (window().detail() != Detail.BAR && drawn().row().end() <= missing.from()) {
             places(missing)
                     .forEach(cell ->
                             drawing()
@@ -56,7 +56,7 @@ record LogSigns(Replication replication, LogDrawing drawn, Placer placer, List<B
                                                     Shape.Dash.DOTTED)));
         }
         if (window().detail() == Detail.NAMED && isLeader()) {
-            Tint fill = Tint.mix(Ink.DANGER, WASH, drawn.track().on());
+            Tint fill = Tint.mix(Ink.DANGER, WASH, drawn().track().on());
             places(replication.lostEverywhere())
                     .forEach(cell -> {
                         drawing()
@@ -74,14 +74,14 @@ record LogSigns(Replication replication, LogDrawing drawn, Placer placer, List<B
                                                 Shape.Glyph.CROSS, cell, Tint.of(Ink.DANGER_TEXT)));
                     });
         }
-        if (!lines.isEmpty()
-                && content.coloursEpochs()
+        if (slot.heights().epochs() > 0
+                && scene.coloursEpochs()
                 && replication.partition().replicas().size() > 1) {
             new EpochBands(this).draw();
         }
         // In several logs that grow the names would come and go. The legend explains the line.
-        if (!content.isExplored() || content.partitions().size() == 1) {
-            placer.add(content.names(Sign.HIGH_WATERMARK), new MarkLines(this)::draw);
+        if (scene.options().isLesson() || scene.partitions().size() == 1) {
+            placer().add(scene.names(Sign.HIGH_WATERMARK), new MarkLines(this)::draw);
         }
     }
 
@@ -89,19 +89,19 @@ record LogSigns(Replication replication, LogDrawing drawn, Placer placer, List<B
         return LongStream.range(
                         Math.max(columns.from(), window().from()),
                         Math.min(columns.to(), window().to()))
-                .mapToObj(drawn.track()::cell);
+                .mapToObj(drawn().track()::cell);
     }
 
     DrawingBuilder drawing() {
-        return drawn.track().drawing();
+        return drawn().track().drawing();
     }
 
     ReplicaView log() {
-        return drawn.row().log();
+        return drawn().row().log();
     }
 
     OffsetWindow window() {
-        return drawn.track().window();
+        return drawn().track().window();
     }
 
     boolean isLeader() {
@@ -116,7 +116,7 @@ record LogSigns(Replication replication, LogDrawing drawn, Placer placer, List<B
         long last = Math.min(to, window().to()) - 1;
         return first > last
                 ? Optional.empty()
-                : Optional.of(drawn.track().cell(first).union(drawn.track().cell(last)));
+                : Optional.of(drawn().track().cell(first).union(drawn().track().cell(last)));
     }
 
     SignMeaning meaning(Sign sign, Ink ink) {
@@ -124,6 +124,14 @@ record LogSigns(Replication replication, LogDrawing drawn, Placer placer, List<B
     }
 
     void sign(String what, String text, Box box, SignMeaning meaning) {
-        drawing().sign(drawn.row().id(what), text, box, meaning);
+        drawing().sign(drawn().row().id(what), text, box, meaning);
+    }
+
+    LogDrawing drawn() {
+        return slot.log();
+    }
+
+    Placer placer() {
+        return slot.placer();
     }
 }

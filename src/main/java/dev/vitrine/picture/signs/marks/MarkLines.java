@@ -11,13 +11,15 @@ import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Ink;
 import dev.vitrine.picture.shapes.NumberFormats;
 import dev.vitrine.picture.shapes.TakenPlaces;
+import dev.vitrine.picture.signs.Note;
+import dev.vitrine.picture.signs.rules.ProgressRule;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 
 import java.util.List;
 import java.util.stream.Stream;
 
 /// Makes the lines of the high watermark and the last stable offset signs that a text can refer to,
-/// and names the leader's high watermark. [ReaderMarks] names the last stable offset.
+/// and names the leader's high watermark. [LeaderMarks] names the last stable offset.
 record MarkLines(LogSigns signs) {
     /// From a line to its name.
     private static final double GAP = 7;
@@ -26,7 +28,7 @@ record MarkLines(LogSigns signs) {
     private static final double AIR = 6;
 
     void draw() {
-        StageOptions options = signs.replication().content().options();
+        StageOptions options = signs.replication().scene().options();
         ReplicaView log = signs.log();
         Box stable = signs.drawn().line(LogMark.LAST_STABLE_OFFSET);
         Box high = signs.drawn().line(LogMark.HIGH_WATERMARK);
@@ -36,20 +38,32 @@ record MarkLines(LogSigns signs) {
                     (signs.replication().partition().replicas().size() > 1 || stable != null)
                             && (log.highWatermark() < log.logEndOffset()
                                     || signs.replication()
-                                            .content()
+                                            .scene()
                                             .chapterWants(
                                                     Sign.HIGH_WATERMARK,
                                                     Sign.COMMITTED_RECORDS,
                                                     Sign.UNCOMMITTED_RECORDS));
             String text = say("high watermark %s", NumberFormats.grouped(log.highWatermark()));
             if (!matters
-                    && WaitingBrackets.explainsLag(
-                            options, signs.replication().replica(log.node()))) {
+                    && ProgressRule.explainsLag(options, signs.replication().replica(log.node()))) {
                 matters = true;
                 text = say("end %s", NumberFormats.grouped(log.highWatermark()));
             }
             Box box = matters ? named(high, text) : high;
             sign(Sign.HIGH_WATERMARK, text, box.union(widened(high)), Ink.TEXT);
+        } else if (signs.isLeader()) {
+            signs.slot()
+                    .addIfNamed(
+                            signs.replication()
+                                    .scene()
+                                    .note(
+                                            signs.drawn().row().id("line-high-watermark"),
+                                            Note.Look.STRONG,
+                                            signs.meaning(Sign.HIGH_WATERMARK, Ink.TEXT),
+                                            say(
+                                                    "high watermark %s",
+                                                    NumberFormats.grouped(log.highWatermark())))
+                                    .before(log.highWatermark()));
         }
         if (stable != null && options.explains(Term.LAST_STABLE_OFFSET)) {
             String text =

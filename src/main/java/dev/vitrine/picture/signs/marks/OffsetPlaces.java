@@ -1,7 +1,6 @@
 package dev.vitrine.picture.signs.marks;
 
 import dev.vitrine.lesson.Spot;
-import dev.vitrine.picture.frames.geometry.RecordMeasures;
 import dev.vitrine.picture.logs.LogDrawing;
 import dev.vitrine.picture.logs.LogTrack;
 import dev.vitrine.picture.scene.StageAnswers;
@@ -14,6 +13,7 @@ import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.picture.shapes.TakenPlaces;
 import dev.vitrine.picture.shapes.TextStyle;
 import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.picture.signs.LogLines;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 
 /// Gives each offset that is an answer its place in the leader's log, also beyond the end of the
@@ -28,7 +28,9 @@ public final class OffsetPlaces {
 
     private OffsetPlaces() {}
 
-    public static void draw(StageAnswers answers, LogDrawing drawn, TakenPlaces room) {
+    static void draw(StageAnswers answers, LogSlot lines) {
+        LogDrawing drawn = lines.log();
+        TakenPlaces room = lines.taken();
         ReplicaView log = drawn.row().log();
         LogTrack track = drawn.track();
         DrawingBuilder drawing = track.drawing();
@@ -38,7 +40,7 @@ public final class OffsetPlaces {
             }
             Box cell = track.cell(spot.offset());
             String number = NumberFormats.grouped(spot.offset());
-            double y = cell.bottom() + RecordMeasures.READ + RecordMeasures.OFFSETS / 2;
+            double y = cell.bottom() + LogLines.TO_OFFSETS;
             Box below = Box.around(cell.centreX(), y, cell.centreX(), y, 4);
 
             if (spot.offset() >= drawn.row().end() && room.hasNoText(cell)) {
@@ -46,7 +48,9 @@ public final class OffsetPlaces {
                 Tint pale = Tint.mix(Ink.ACCENT, PALE, Ink.CARD);
                 drawing.add(new Shape.Plate(cell, RADIUS, pale, pale, EDGE, Shape.Dash.SOLID));
             }
-            if (spot.offset() >= log.logEndOffset() && room.hasNoText(below)) {
+            if (lines.heights().below() > 0
+                    && spot.offset() >= log.logEndOffset()
+                    && room.hasNoText(below)) {
                 drawing.labelCentred(
                         cell.centreX(), y, number, TextStyle.MONO, Tint.of(Ink.MUTED), track.on());
             }

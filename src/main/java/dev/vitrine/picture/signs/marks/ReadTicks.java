@@ -5,8 +5,8 @@ import static dev.vitrine.text.Texts.say;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.picture.logs.Cell;
 import dev.vitrine.picture.scene.CellRun;
-import dev.vitrine.picture.scene.Reader;
-import dev.vitrine.picture.scene.Readings;
+import dev.vitrine.picture.scene.GroupProgress;
+import dev.vitrine.picture.scene.ReadCells;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.Shape;
@@ -14,6 +14,7 @@ import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.shapes.TakenPlaces;
 import dev.vitrine.picture.shapes.TextStyle;
 import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.picture.signs.Note;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.workload.ledger.GroupPosition.Read;
 
@@ -23,7 +24,7 @@ import java.util.List;
 
 /// Draws a tick at each record that a group has read once. If several members have read in the row,
 /// the stretch of each has one tick and the member's name.
-record ReadTicks(SignLines lines, Box line, Readings readings) {
+record ReadTicks(LogSlot lines, Box line, ReadCells readings) {
     private static final double PLACE = 16;
     private static final double TICK = 11;
     private static final double PADDING = 4;
@@ -50,7 +51,11 @@ record ReadTicks(SignLines lines, Box line, Readings readings) {
                 && !lines.taken().isFree(place(runs.getLast().to() - 1));
     }
 
-    void draw() {
+    void draw(Note all) {
+        if (line.height() == 0 || runs().isEmpty()) {
+            lines.addIfNamed(all);
+            return;
+        }
         boolean isShared = readings.isShared();
         // Beside ticks without a name, a name without a tick would look like another thing.
         boolean allFit = runs().stream().allMatch(run -> fits(run, PADDING));
@@ -72,7 +77,8 @@ record ReadTicks(SignLines lines, Box line, Readings readings) {
     }
 
     private Box place(long offset) {
-        return SignLines.in(line, lines.track().cell(offset).centreX() - PLACE / 2, PLACE);
+        double width = Math.min(PLACE, lines.track().window().cellWidth());
+        return LogSlot.in(line, lines.track().cell(offset).centreX() - width / 2, width);
     }
 
     private void ticks(CellRun<String> run) {
@@ -88,7 +94,7 @@ record ReadTicks(SignLines lines, Box line, Readings readings) {
     /// Leaves room for the line that stands between two members.
     private Box stretch(CellRun<String> run) {
         Box cells = lines.at(line, run.from(), run.to());
-        return SignLines.in(
+        return LogSlot.in(
                 line, cells.x() + TakenPlaces.APART, cells.width() - 2 * TakenPlaces.APART);
     }
 
@@ -106,16 +112,16 @@ record ReadTicks(SignLines lines, Box line, Readings readings) {
         if (!lines.take(box)) {
             return false;
         }
-        Reader reader = readings.reader();
+        GroupProgress progress = readings.progress();
         Tint on = lines.track().on();
-        Tint edge = Tint.of(reader.ink());
+        Tint edge = Tint.of(progress.ink());
         drawing.add(new Shape.Plate(box, box.height() / 2, null, edge, 1, Shape.Dash.SOLID));
         double lead = letters + PLACE + 2 * PADDING <= box.width() ? PLACE : 0;
         double x = box.centreX() - (lead + letters) / 2;
         if (lead > 0) {
             tick(x + TICK / 2);
         }
-        drawing.label(x + lead, box.centreY(), name, TextStyle.STRONG, reader.textInk(), on);
+        drawing.label(x + lead, box.centreY(), name, TextStyle.STRONG, progress.textInk(), on);
         describe(box, run);
         return true;
     }
@@ -129,17 +135,17 @@ record ReadTicks(SignLines lines, Box line, Readings readings) {
                                 List.of(x - half, x - half / 4, x + half),
                                 List.of(y, y + half * 0.7, y - half * 0.7),
                                 2.2,
-                                Tint.of(readings.reader().textInk()),
+                                Tint.of(readings.progress().textInk()),
                                 Shape.Dash.SOLID));
     }
 
     private void describe(Box box, CellRun<String> run) {
-        Reader reader = readings.reader();
-        String group = reader.group().name();
+        GroupProgress progress = readings.progress();
+        String group = progress.group().name();
         SignMeaning meaning =
                 SignMeaning.of(
                         Sign.READ,
-                        reader.textInk(),
+                        progress.textInk(),
                         new Subject.OfGroup(group),
                         new Subject.OfClient(run.value()),
                         lines.replica());

@@ -3,33 +3,34 @@ package dev.vitrine.picture.signs.marks;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Sign;
-import dev.vitrine.picture.frames.geometry.RecordMeasures;
 import dev.vitrine.picture.logs.Cell;
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.Ink;
 import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.shapes.TextStyle;
 import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.picture.signs.LogLines;
+import dev.vitrine.picture.signs.Note;
 import dev.vitrine.run.RecordRow;
 import dev.vitrine.workload.UtcTime;
 
 import java.util.List;
 
 /// Writes the time of day of each record's timestamp below its offset.
-record RecordTimes(SignLines lines, StageContent content) {
-    private static final double HEIGHT = RecordMeasures.TIMES;
+record RecordTimes(LogSlot lines, StageScene scene) {
+    private static final double HEIGHT = LogLines.TIMES;
     private static final double GAP = 8;
     private static final Ink INK = Ink.ACCENT;
 
     void draw(List<Cell> cells) {
         SignMeaning meaning = SignMeaning.of(Sign.TIMES, INK, lines.replica());
-        if (!content.options().refersTo(meaning)) {
+        if (!scene.options().refersTo(meaning)) {
             return;
         }
         DrawingBuilder drawing = lines.drawing();
-        double top = lines.track().box().bottom() + RecordMeasures.belowCells(content) - HEIGHT;
+        double top = lines.track().box().bottom() + lines.heights().toGroups() - HEIGHT;
         Box last = null;
         for (Cell cell : cells) {
             RecordRow record = cell.record();
@@ -39,7 +40,8 @@ record RecordTimes(SignLines lines, StageContent content) {
             String text = new UtcTime(record.timestampMs()).timeOfDay();
             Box place = lines.track().cell(cell.column());
             Box box = new Box(place.x(), top, place.width(), HEIGHT);
-            if (drawing.width(text, TextStyle.STRONG) <= box.width()) {
+            if (lines.heights().times() > 0
+                    && drawing.width(text, TextStyle.STRONG) <= box.width()) {
                 drawing.labelCentred(
                         box.centreX(),
                         box.centreY(),
@@ -53,6 +55,15 @@ record RecordTimes(SignLines lines, StageContent content) {
                         box,
                         meaning.at(cell.offset(), cell.offset() + 1));
                 last = box;
+            } else {
+                lines.addIfNamed(
+                        scene.marked(
+                                Note.of(
+                                                lines.log().row().id("time"),
+                                                Note.Look.STRONG,
+                                                meaning,
+                                                text)
+                                        .over(cell.offset(), cell.offset() + 1)));
             }
         }
         if (last != null) {

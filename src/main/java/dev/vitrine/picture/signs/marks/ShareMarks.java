@@ -9,9 +9,9 @@ import dev.vitrine.picture.logs.Cell;
 import dev.vitrine.picture.logs.RecordState;
 import dev.vitrine.picture.scene.CellRun;
 import dev.vitrine.picture.scene.ClientColours;
-import dev.vitrine.picture.scene.ReaderRoom;
+import dev.vitrine.picture.scene.MarkRoom;
 import dev.vitrine.picture.scene.ShareState;
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.Ink;
@@ -38,14 +38,14 @@ import java.util.stream.Stream;
 /// ```
 ///
 /// On a tight stage one pill has the holder or the state, and a count above 1.
-record ShareMarks(SignLines lines, StageContent content, GroupView group) {
+record ShareMarks(LogSlot lines, StageScene scene, GroupView group) {
 
     private static final double AIR = 6;
 
     /// @param first the number of the group's first line
     void draw(int first, List<Cell> cells) {
         SharedPartition partition = group.shares().of(lines.log().row().log().id());
-        boolean isWhole = content.readerRoom().linesOf(group) == ReaderRoom.SHARE_LINES;
+        boolean isWhole = lines.heights().ofShareGroup() == MarkRoom.SHARE_LINES;
         if (isWhole) {
             caption(lines.below(first));
         }
@@ -61,12 +61,12 @@ record ShareMarks(SignLines lines, StageContent content, GroupView group) {
                     .filter(cell -> isNew(cell, partition))
                     .forEach(cell -> free(first + 1, cell));
         }
-        if (isWhole && content.options().explains(Term.DELIVERY_COUNT)) {
+        if (isWhole && scene.options().explains(Term.DELIVERY_COUNT)) {
             cells.reversed().stream()
                     .filter(cell -> partition.at(cell.offset()) != null)
                     .findFirst()
                     .ifPresent(last ->
-                            nameCounts(lines.below(first + ReaderRoom.SHARE_LINES - 1), last));
+                            nameCounts(lines.below(first + MarkRoom.SHARE_LINES - 1), last));
         }
     }
 
@@ -91,7 +91,7 @@ record ShareMarks(SignLines lines, StageContent content, GroupView group) {
 
     private void caption(Box line) {
         Box cells = lines.track().box();
-        Box box = SignLines.in(line, cells.x(), cells.width());
+        Box box = LogSlot.in(line, cells.x(), cells.width());
         if (lines.take(box)) {
             Ink ink = ClientColours.ink(group);
             String text =
@@ -121,8 +121,7 @@ record ShareMarks(SignLines lines, StageContent content, GroupView group) {
     private void nameCounts(Box line, Cell last) {
         Box cell = lines.track().cell(last.offset());
         String word = "← " + say("deliveries");
-        Box box =
-                SignLines.in(line, cell.right() + AIR / 2, drawing().width(word, TextStyle.STRONG));
+        Box box = LogSlot.in(line, cell.right() + AIR / 2, drawing().width(word, TextStyle.STRONG));
         if (!hasWideCells() && lines.take(box)) {
             drawing()
                     .label(
@@ -152,9 +151,9 @@ record ShareMarks(SignLines lines, StageContent content, GroupView group) {
                 at(line + 1, run),
                 state(span).ink(),
                 lines.track().on(),
-                state(span).byWhom(content.options().names()));
+                state(span).byWhom(scene.options().names()));
         describe(state(span).sign(), state(span).ink(), top.union(at(line + 1, run)), run);
-        if (content.options().explains(Term.DELIVERY_COUNT)) {
+        if (scene.options().explains(Term.DELIVERY_COUNT)) {
             Ink ink = span.deliveries() > 1 ? Ink.WARNING_TEXT : Ink.MUTED;
             write(
                     count,
@@ -169,17 +168,28 @@ record ShareMarks(SignLines lines, StageContent content, GroupView group) {
 
     private void brief(int line, CellRun<ShareSpan> run) {
         ShareSpan span = run.value();
-        Box box = at(line, run);
+        Box above = lines.above();
+        Box box =
+                line >= lines.heights().count() && above != null
+                        ? lines.at(above, run.from(), run.to())
+                        : at(line, run);
         if (lines.take(box)) {
             String word = span.isLocked() ? lines.nameOf(span.client()) : say(span.word());
             String count = span.deliveries() + "×";
-            if (span.deliveries() > 1) {
+            boolean hasCount =
+                    span.deliveries() > 1
+                            || scene.options()
+                                    .refersTo(
+                                            state(span)
+                                                    .meaning(Sign.DELIVERIES, lines.replica())
+                                                    .at(run.from(), run.to()));
+            if (hasCount) {
                 pill(box, span, word + " " + count, count);
             } else {
                 pill(box, span, word);
             }
             describe(state(span).sign(), state(span).ink(), box, run);
-            if (span.deliveries() > 1) {
+            if (hasCount) {
                 describe(Sign.DELIVERIES, state(span).ink(), box, run);
             }
         }

@@ -6,8 +6,8 @@ import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.picture.logs.OffsetWindow;
 import dev.vitrine.picture.scene.RecordNoun;
-import dev.vitrine.picture.scene.StageContent;
 import dev.vitrine.picture.scene.StageOptions;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.Ink;
@@ -16,6 +16,7 @@ import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.shapes.TextStyle;
 import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.picture.signs.Note;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.projection.snapshot.Snapshot.TopicView;
 
@@ -27,28 +28,44 @@ import java.util.stream.Stream;
 /// Draws `retention.bytes` as a ruler below the newest records that fit into it. Records before it
 /// are still there because Kafka deletes only whole segments. A step that refers to other things
 /// has no ruler.
-record SizeRuler(SignLines lines, StageContent content) {
+record SizeRuler(LogSlot lines, StageScene scene) {
     private static final double WIDTH = 2;
     private static final double END = 6;
 
-    /// @return false if it should be drawn, and the line has no room
-    boolean draw(Box line) {
+    /// @param free the best line first
+    void draw(List<Box> free) {
         ReplicaView log = lines.log().row().log();
-        TopicView topic = content.snapshot().topic(log.id().topic());
+        TopicView topic = scene.snapshot().topic(log.id().topic());
         SignMeaning meaning = SignMeaning.of(Sign.SIZE_LIMIT, Ink.WARNING_TEXT, lines.replica());
-        StageOptions options = content.options();
+        StageOptions options = scene.options();
         if (topic == null
                 || !(options.references().isEmpty() || options.refersTo(meaning))
                 || !options.explains(Term.RETENTION)
                 || !topic.configs().getOrDefault("cleanup.policy", "delete").equals("delete")) {
-            return true;
+            return;
         }
+        long limit = topic.limit("retention.bytes");
+        if (limit > 0 && free.stream().noneMatch(line -> draw(line, topic, meaning))) {
+            String size = NumberFormats.kilobytes(limit);
+            lines.addIfNamed(
+                    scene.note(
+                            lines.log().row().id("size-limit"),
+                            Note.Look.FILLED_PILL,
+                            meaning,
+                            say("size limit: %s (retention.bytes)", size),
+                            say("size limit: %s", size)));
+        }
+    }
+
+    /// @return false if the size of the records is not known, or the line has no room
+    private boolean draw(Box line, TopicView topic, SignMeaning meaning) {
+        ReplicaView log = lines.log().row().log();
         long size = recordBytes(topic.name());
         long records = size == 0 ? 0 : topic.limit("retention.bytes") / size;
         long from = Math.max(log.logStartOffset(), log.logEndOffset() - records);
         OffsetWindow window = lines.track().window();
         if (records == 0 || !window.shows(from) || from + records > window.to()) {
-            return true;
+            return false;
         }
         Box span = lines.at(line, from, from + records);
         String noun = RecordNoun.of(topic.name(), records);
@@ -64,7 +81,7 @@ record SizeRuler(SignLines lines, StageContent content) {
                         .orElse(say("limit: %s", number));
         Box whole =
                 span.union(
-                        SignLines.in(
+                        LogSlot.in(
                                 span,
                                 span.centreX() - drawing.pillWidth(text) / 2,
                                 drawing.pillWidth(text)));
@@ -93,8 +110,8 @@ record SizeRuler(SignLines lines, StageContent content) {
         }
         String text = say("a segment goes only as a whole");
         double width = lines.drawing().width(text, TextStyle.STRONG);
-        Box box = SignLines.in(line, lines.track().cell(ruler).x() - 2 * END - width, width);
-        if (content.options().explains(Term.SEGMENT) && lines.take(box)) {
+        Box box = LogSlot.in(line, lines.track().cell(ruler).x() - 2 * END - width, width);
+        if (scene.options().explains(Term.SEGMENT) && lines.take(box)) {
             Tint on = lines.track().on();
             lines.drawing().label(box.x(), box.centreY(), text, TextStyle.STRONG, Ink.TEXT, on);
         }
@@ -103,7 +120,7 @@ record SizeRuler(SignLines lines, StageContent content) {
     /// The size that all producers of a topic give their records; 0 if there is none.
     private long recordBytes(String topic) {
         List<Long> sizes =
-                content.snapshot().clients().stream()
+                scene.snapshot().clients().stream()
                         .filter(client -> client.produces() && client.topics().contains(topic))
                         .map(client -> number(client.settings().get("bytes")))
                         .distinct()

@@ -1,4 +1,4 @@
-/// The marks at one replica's log that have shapes of their own: flags, ticks, brackets and rulers.
-/// [StageLogs] places the log. [RowNotes] asks the placer for all its signs, which stand in the
-/// [SignLines].
+/// Draws the marks that have shapes of their own at a log: flags, ticks, brackets and bands. Each
+/// frame calls [LogMarks], which gives them a [LogSlot]. A mark without room falls back to its
+/// words.
 package dev.vitrine.picture.signs.marks;

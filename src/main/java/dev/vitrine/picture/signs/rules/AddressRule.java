@@ -40,10 +40,10 @@ final class AddressRule implements SignRule {
             notes.addIfNamed(
                     Note.of(id, Look.FILLED_PILL, right, say("tells clients its right address")));
         }
-        for (ClientView client : notes.content().left()) {
-            Addresses addresses = new Addresses(notes.content(), client);
+        for (ClientView client : notes.scene().left()) {
+            Addresses addresses = new Addresses(notes.scene(), client);
             if (addresses.bootstrap().equals(Optional.of(broker))) {
-                String brief = say("bootstrap server of %s", notes.content().nameOf(client.name()));
+                String brief = say("bootstrap server of %s", notes.scene().nameOf(client.name()));
                 String whole =
                         addresses.leaders().isEmpty()
                                 ? brief
@@ -52,7 +52,7 @@ final class AddressRule implements SignRule {
                                                 ? "bootstrap server: told %s the addresses"
                                                 : "bootstrap server: %s needed it only at the"
                                                         + " start",
-                                        notes.content().nameOf(client.name()));
+                                        notes.scene().nameOf(client.name()));
                 SignMeaning meaning =
                         SignMeaning.of(
                                 Sign.BOOTSTRAP_SERVER,

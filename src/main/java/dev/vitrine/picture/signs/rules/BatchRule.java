@@ -8,7 +8,7 @@ import dev.vitrine.lesson.Term;
 import dev.vitrine.picture.logs.RecordText;
 import dev.vitrine.picture.logs.StoredBatch;
 import dev.vitrine.picture.scene.BatchSigns;
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Ink;
 import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.signs.Note;
@@ -34,14 +34,14 @@ import java.util.stream.Stream;
 final class BatchRule implements SignRule {
     @Override
     public void ofReplica(ShownReplica replica, Notes notes) {
-        BatchSigns signs = new BatchSigns(notes.content());
+        BatchSigns signs = new BatchSigns(notes.scene());
         boolean areTheSubject = signs.areTheSubject();
         // The bars of the sizes have the line.
-        if (areTheSubject ? signs.showsBytes() : !notes.content().names(Sign.BATCH)) {
+        if (areTheSubject ? signs.showsBytes() : !notes.scene().names(Sign.BATCH)) {
             return;
         }
         for (StoredBatch stored : StoredBatch.of(replica.cells())) {
-            Batch batch = new Batch(replica, stored, notes.content());
+            Batch batch = new Batch(replica, stored, notes.scene());
             if (areTheSubject) {
                 notes.add(batch.counted());
             } else if (batch.isNamed()) {
@@ -54,7 +54,7 @@ final class BatchRule implements SignRule {
         }
     }
 
-    private record Batch(ShownReplica replica, StoredBatch stored, StageContent content) {
+    private record Batch(ShownReplica replica, StoredBatch stored, StageScene scene) {
         private RecordRow record(long offset) {
             return replica.cells().stream()
                     .filter(cell -> cell.offset() == offset)
@@ -65,7 +65,7 @@ final class BatchRule implements SignRule {
 
         private @Nullable ClientView producer() {
             RecordId id = record(stored.from()).id();
-            return id == null ? null : content.snapshot().client(id.producer());
+            return id == null ? null : scene.snapshot().client(id.producer());
         }
 
         private SignMeaning meaning(Ink ink) {
@@ -75,7 +75,7 @@ final class BatchRule implements SignRule {
         }
 
         boolean isNamed() {
-            return content.options().refersTo(meaning(Ink.TEXT));
+            return scene.options().refersTo(meaning(Ink.TEXT));
         }
 
         private Note bracket(String... forms) {
@@ -84,7 +84,7 @@ final class BatchRule implements SignRule {
                     stored.from() == replica.cells().getFirst().offset() && isPart();
             return replica.note(
                             "batch",
-                            meaning(Ink.hueText(content.hue(replica.id()))),
+                            meaning(Ink.hueText(scene.hue(replica.id()))),
                             Look.BRACKET,
                             forms)
                     .over(beginsEarlier ? stored.first() : stored.from(), stored.to());
@@ -126,22 +126,22 @@ final class BatchRule implements SignRule {
 
         Note numbered() {
             ClientView producer = producer();
-            if (!content.options().explains(Term.IDEMPOTENCE) || !isNumberingTheSubject()) {
+            if (!scene.options().explains(Term.IDEMPOTENCE) || !isNumberingTheSubject()) {
                 boolean isOneOfSeveral =
-                        content.left().stream()
+                        scene.left().stream()
                                         .filter(each ->
                                                 each.topics().contains(replica.id().topic()))
                                         .count()
                                 > 1;
                 return bracket(
                         producer != null && isOneOfSeveral
-                                ? say("batch from %s", content.nameOf(producer.name()))
+                                ? say("batch from %s", scene.nameOf(producer.name()))
                                 : say("one batch"),
                         say("batch"));
             }
             String numbers = numbers();
             return numbers.isEmpty()
-                    ? bracket(say("batch, no number"), say("no number"), "–")
+                    ? bracket(say("batch, no number"), say("no number"), say("none"))
                     : bracket(say("batch no. %s", numbers), say("no. %s", numbers), numbers);
         }
 
@@ -156,7 +156,7 @@ final class BatchRule implements SignRule {
 
         /// Numbers are the default. They tell something only beside a producer that has none.
         private boolean isNumberingTheSubject() {
-            return content.snapshot().clients().stream()
+            return scene.snapshot().clients().stream()
                     .anyMatch(each -> "off".equals(each.settings().get("idempotence")));
         }
 
@@ -170,7 +170,7 @@ final class BatchRule implements SignRule {
                             .filter(each -> RecordText.saySame(each, first))
                             .toList();
             boolean cameAgain =
-                    content.left().stream()
+                    scene.left().stream()
                             .flatMap(each -> each.delivery().attempts().stream())
                             .anyMatch(each ->
                                     each.node() == replica.node()

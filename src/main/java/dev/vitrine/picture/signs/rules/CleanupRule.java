@@ -27,7 +27,7 @@ final class CleanupRule implements SignRule {
     @Override
     public void ofReplica(ShownReplica replica, Notes notes) {
         LogRow row = replica.row();
-        StageOptions options = notes.content().options();
+        StageOptions options = notes.scene().options();
         if (row == null || !replica.isLeader() || options.references().isEmpty()) {
             return;
         }
@@ -40,7 +40,18 @@ final class CleanupRule implements SignRule {
                                 .over(cell.offset(), cell.offset() + 1));
             }
         }
-        TopicView topic = notes.content().snapshot().topic(replica.id().topic());
+        long start = row.log().logStartOffset();
+        if (start > 0 && cells.stream().noneMatch(cell -> cell.state() == RecordState.DELETED)) {
+            notes.addIfNamed(
+                    replica.note(
+                                    "removed",
+                                    SignMeaning.of(Sign.DELETED, Ink.TEXT, replica.subject())
+                                            .at(0, start),
+                                    Look.PILL,
+                                    say("%s deleted", NumberFormats.grouped(start)))
+                            .before(start));
+        }
+        TopicView topic = notes.scene().snapshot().topic(replica.id().topic());
         long limit = topic == null ? 0 : topic.limit("retention.ms");
         if (limit > 0) {
             String age = NumberFormats.duration(limit);
@@ -58,18 +69,6 @@ final class CleanupRule implements SignRule {
 
     private static void compacted(ShownReplica replica, LogRow row, List<Cell> cells, Notes notes) {
         Set<Long> outOfDate = row.outOfDate(cells);
-        if (notes.content().isGrid()) {
-            // The cards have these words on the cells.
-            Note old =
-                    replica.note(
-                            Sign.OUT_OF_DATE,
-                            Ink.MUTED,
-                            Look.BRACKET,
-                            say("out of date"),
-                            say("old"));
-            Notes.runs(cells, cell -> outOfDate.contains(cell.offset()) ? old : null)
-                    .forEach(notes::add);
-        }
         Note latest = replica.note(Sign.LATEST, Ink.GOOD_TEXT, Look.BAR, say("latest"));
         Notes.runs(
                         cells,
@@ -97,7 +96,7 @@ final class CleanupRule implements SignRule {
                                     outOfDate.contains(cell.offset()) && isLast(cell, closed)
                                             ? kept
                                             : null)
-                    .filter(_ -> notes.content().options().refersTo(active))
+                    .filter(_ -> notes.scene().options().refersTo(active))
                     .forEach(notes::add);
         }
     }

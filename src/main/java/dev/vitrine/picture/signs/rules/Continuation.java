@@ -5,9 +5,9 @@ import static dev.vitrine.text.Texts.say;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.picture.logs.LogRow;
-import dev.vitrine.picture.scene.Reader;
-import dev.vitrine.picture.scene.Readings;
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.GroupProgress;
+import dev.vitrine.picture.scene.ReadCells;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.scene.Traces;
 import dev.vitrine.picture.shapes.NumberFormats;
 import dev.vitrine.projection.snapshot.Subject;
@@ -24,46 +24,43 @@ import java.util.List;
 /// @param forms the longest first
 public record Continuation(long offset, List<String> forms) {
     /// Null without a break, and after a reset: then the group will continue elsewhere.
-    public static @Nullable Continuation of(Readings readings, LogRow row, StageContent content) {
-        return of(readings, row.log().id(), row.isCompacted(), content);
-    }
-
-    public static @Nullable Continuation of(
-            Readings readings, TopicPartition id, boolean isCompacted, StageContent content) {
-        Readings.Break last = readings.lastBreak();
+    public static @Nullable Continuation of(ReadCells readings, LogRow row, StageScene scene) {
+        TopicPartition id = row.log().id();
+        ReadCells.Break last = readings.lastBreak();
         boolean isReset =
-                readings.reader().group().past().resets().rewinds().stream()
+                readings.progress().group().past().resets().rewinds().stream()
                         .anyMatch(each -> each.id().equals(id));
         if (last == null || isReset) {
             return null;
         }
         long offset = readings.began(last);
-        List<String> forms = new ArrayList<>(forms(readings, last, isCompacted, content));
+        List<String> forms = new ArrayList<>(forms(readings, last, row.isCompacted(), scene));
         forms.add(say("from %s", NumberFormats.grouped(offset)));
         return new Continuation(offset, List.copyOf(forms));
     }
 
     /// Whether a later rebalance has moved other partitions. This takeover would then look as if
     /// the member had gone back.
-    public static boolean isOld(Readings readings, TopicPartition id, StageContent content) {
-        Readings.Break last = readings.lastBreak();
+    public static boolean isOld(ReadCells readings, TopicPartition id, StageScene scene) {
+        ReadCells.Break last = readings.lastBreak();
         return last != null
                 && last.changesMember()
-                && Traces.hasStayed(readings.reader().group(), id)
-                && !content.names(new Subject.OfPartition(id.topic(), id.partition()));
+                && Traces.hasStayed(readings.progress().group(), id)
+                && !scene.names(new Subject.OfPartition(id.topic(), id.partition()));
     }
 
     private static List<String> forms(
-            Readings readings, Readings.Break last, boolean isCompacted, StageContent content) {
+            ReadCells readings, ReadCells.Break last, boolean isCompacted, StageScene scene) {
         String offset = NumberFormats.grouped(readings.began(last));
         String place =
-                content.options().explains(Term.COMMITTED_OFFSET) && readings.beganAtCommit(last)
+                scene.options().explains(Term.COMMITTED_OFFSET) && readings.beganAtCommit(last)
                         ? say("committed %s", offset)
                         : offset;
-        String name = content.nameOf(last.after().consumer());
-        Reader reader = readings.reader();
-        if (new GroupPosition(reader.reads(), reader.knownFrom()).endsLate(reader.committed())) {
-            String other = content.nameOf(last.before().consumer());
+        String name = scene.nameOf(last.after().consumer());
+        GroupProgress progress = readings.progress();
+        if (new GroupPosition(progress.reads(), progress.knownFrom())
+                .endsLate(progress.committed())) {
+            String other = scene.nameOf(last.before().consumer());
             return List.of(
                     say("done twice: first by %s, then too late by %s", other, name),
                     say("%s finished it too late", name),

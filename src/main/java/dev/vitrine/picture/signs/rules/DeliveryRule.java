@@ -4,67 +4,24 @@ import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.picture.logs.Cell;
-import dev.vitrine.picture.scene.StageContent;
 import dev.vitrine.picture.shapes.Ink;
 import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.signs.Note.Look;
 import dev.vitrine.projection.snapshot.Delivery;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
-import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.run.RecordRow;
 import dev.vitrine.workload.ledger.RecordId;
 
-import java.util.List;
-
-/// What a producer's records needed until they were stored: the copies for acks=all, and a retry.
-/// The cards show both on the producer and its lane, so this is for the grid.
+/// The record that a producer had to send again.
 final class DeliveryRule implements SignRule {
     @Override
     public void ofReplica(ShownReplica replica, Notes notes) {
-        StageContent content = notes.content();
-        if (!content.isGrid() || replica.row() == null || !replica.isUp()) {
-            return;
+        if (notes.scene().names(Sign.SENT_AGAIN) && replica.isUp()) {
+            notes.scene().left().stream()
+                    .filter(ClientView::isHere)
+                    .forEach(producer -> retry(replica, producer, notes));
         }
-        List<ClientView> producers =
-                content.left().stream()
-                        .filter(each -> each.isHere() && each.topic().equals(replica.id().topic()))
-                        .toList();
-        if ((content.names(Sign.ACKS) || content.implies(Sign.ACKS))
-                && !content.options().answers().isOpen()
-                && !content.joinsBrokers()
-                && !producers.isEmpty()
-                && producers.stream().allMatch(each -> "all".equals(each.settings().get("acks")))) {
-            copies(replica, notes);
-        }
-        producers.forEach(producer -> retry(replica, producer, notes));
-    }
-
-    private static void copies(ShownReplica replica, Notes notes) {
-        PartitionView partition = replica.partition();
-        int copies = partition.isr().size();
-        if (copies < 2
-                || replica.replication().hasTooFew()
-                || partition.highWatermark() < partition.logEnd()
-                || !partition.isr().stream().allMatch(notes.content()::isUp)
-                || !partition.isr().contains(replica.node())
-                || !notes.content().isFirstWithRecords(replica.id())) {
-            return;
-        }
-        notes.addIfRoom(
-                replica.isLeader()
-                        ? replica.note(
-                                "confirms",
-                                SignMeaning.of(Sign.NOTE, Ink.GOOD_TEXT, replica.subject()),
-                                Look.FILLED_PILL,
-                                say("confirms after %s copies", copies),
-                                say("%s copies → OK", copies))
-                        : replica.note(
-                                "has-copy",
-                                SignMeaning.of(Sign.NOTE, Ink.GOOD_TEXT, replica.subject()),
-                                Look.STRONG,
-                                "✓ " + say("has its copy"),
-                                "✓"));
     }
 
     /// Later records of the same send may have needed only one try.

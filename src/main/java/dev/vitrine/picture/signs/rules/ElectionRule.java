@@ -4,7 +4,7 @@ import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Ink;
 import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.signs.Note;
@@ -24,21 +24,21 @@ final class ElectionRule implements SignRule {
     @Override
     public void ofReplica(ShownReplica replica, Notes notes) {
         PartitionView partition = replica.partition();
-        if (replica.isLeader() && notes.content().lacksMajority()) {
+        if (replica.isLeader() && notes.scene().lacksMajority()) {
             withoutMajority(replica, notes);
         }
         if (partition.replicas().size() < 2 || !partition.replicas().contains(replica.node())) {
             return;
         }
         FormerLeader former = partition.past().formerLeader();
-        boolean hasJustLed = notes.content().traces().hasJustLed(replica.node(), replica.id());
+        boolean hasJustLed = notes.scene().traces().hasJustLed(replica.node(), replica.id());
         if (!replica.isUp() || hasJustLed) {
             boolean led = hasJustLed || (former != null && former.node() == replica.node());
             if (led
                     && !replica.isLeader()
                     && notes.explains(Term.LEADER)
-                    && notes.content().partitions().size() > 1
-                    && notes.content().wants(Sign.TOOK_OVER, Sign.LEADER)) {
+                    && notes.scene().partitions().size() > 1
+                    && notes.scene().wants(Sign.TOOK_OVER, Sign.LEADER)) {
                 notes.add(
                         replica.note(
                                 "was-leader",
@@ -75,7 +75,7 @@ final class ElectionRule implements SignRule {
 
     private static void ofLeader(ShownReplica replica, @Nullable FormerLeader former, Notes notes) {
         PartitionView partition = replica.partition();
-        StageContent content = notes.content();
+        StageScene scene = notes.scene();
         if (partition.past().hasUncleanLeader()) {
             notes.addIfNamed(
                     replica.note(
@@ -102,8 +102,8 @@ final class ElectionRule implements SignRule {
                                     say("no handover: nobody could write for a while"),
                                     say("after a gap")));
         }
-        if (content.coloursEpochs()
-                || content.options()
+        if (scene.coloursEpochs()
+                || scene.options()
                         .refersTo(SignMeaning.of(Sign.LEADER_EPOCH, Ink.TEXT, replica.subject()))) {
             int epoch = partition.leaderEpoch();
             notes.add(
@@ -114,9 +114,9 @@ final class ElectionRule implements SignRule {
                             say("leads with epoch %s", epoch),
                             say("epoch %s", epoch)));
         }
-        boolean tookOver = former != null && !content.isUp(former.node());
+        boolean tookOver = former != null && !scene.isUp(former.node());
         Note note = replica.note(Sign.TOOK_OVER, Ink.TEXT, Look.FILLED_PILL, say("took over"));
-        if (content.traces().hasNewLeader(replica.id())) {
+        if (scene.traces().hasNewLeader(replica.id())) {
             notes.add(
                     replica.note(
                             Sign.TOOK_OVER,
@@ -127,8 +127,8 @@ final class ElectionRule implements SignRule {
                             say("new")));
         } else if (tookOver
                 && notes.explains(Term.LEADER)
-                && content.wants(Sign.TOOK_OVER, Sign.LEADER)
-                && !content.names(Sign.HANDOVER)) {
+                && scene.wants(Sign.TOOK_OVER, Sign.LEADER)
+                && !scene.names(Sign.HANDOVER)) {
             notes.add(note);
         } else if (former != null) {
             notes.addIfNamed(note);
@@ -147,7 +147,7 @@ final class ElectionRule implements SignRule {
     private static void withoutMajority(ShownReplica replica, Notes notes) {
         PartitionView partition = replica.partition();
         List<Integer> down =
-                partition.isr().stream().filter(node -> !notes.content().isUp(node)).toList();
+                partition.isr().stream().filter(node -> !notes.scene().isUp(node)).toList();
         if (!replica.isUp()) {
             notes.add(
                     replica.note(

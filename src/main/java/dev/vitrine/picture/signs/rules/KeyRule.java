@@ -7,13 +7,13 @@ import dev.vitrine.lesson.ShownNames;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.picture.logs.Cell;
+import dev.vitrine.picture.scene.GroupProgress;
 import dev.vitrine.picture.scene.KeyedRecords;
 import dev.vitrine.picture.scene.Membership;
 import dev.vitrine.picture.scene.PartitionPicks;
-import dev.vitrine.picture.scene.Reader;
 import dev.vitrine.picture.scene.RecordContents;
-import dev.vitrine.picture.scene.StageContent;
 import dev.vitrine.picture.scene.StageOptions;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Ink;
 import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.signs.Note;
@@ -40,11 +40,11 @@ final class KeyRule implements SignRule {
     @Override
     public void ofReplica(ShownReplica replica, Notes notes) {
         picks(replica, notes);
-        if (!notes.content().names(Sign.MOVED, Sign.KEY_ORDER)) {
+        if (!notes.scene().names(Sign.MOVED, Sign.KEY_ORDER)) {
             return;
         }
-        KeyedRecords keyed = new KeyedRecords(notes.content(), notes.contents());
-        StageOptions options = notes.content().options();
+        KeyedRecords keyed = new KeyedRecords(notes.scene(), notes.contents());
+        StageOptions options = notes.scene().options();
         Notes.runs(
                         replica.cells(),
                         cell ->
@@ -57,18 +57,17 @@ final class KeyRule implements SignRule {
                 .flatMap(group ->
                         Notes.runs(
                                 replica.cells(),
-                                cell -> order(replica, cell, group.reader(), notes)))
+                                cell -> order(replica, cell, group.progress(), notes)))
                 .forEach(notes::add);
     }
 
     private static void picks(ShownReplica replica, Notes notes) {
-        StageContent content = notes.content();
-        for (ClientView producer : content.left()) {
+        StageScene scene = notes.scene();
+        for (ClientView producer : scene.left()) {
             if (!replica.cells().isEmpty()
                     && notes.explains(Term.KEY)
-                    && content.snapshot().partition(replica.id().topic(), 1) != null
-                    && content.options()
-                            .refersTo(Sign.NOTE, new Subject.OfClient(producer.name()))) {
+                    && scene.snapshot().partition(replica.id().topic(), 1) != null
+                    && scene.options().refersTo(Sign.NOTE, new Subject.OfClient(producer.name()))) {
                 for (PartitionPicks.Pick pick :
                         new PartitionPicks(notes.contents(), producer).all()) {
                     if (pick.id().equals(replica.id())) {
@@ -76,7 +75,7 @@ final class KeyRule implements SignRule {
                         notes.addIfRoom(
                                 replica.note(
                                                 Sign.NOTE,
-                                                Ink.hueText(content.hue(pick.id())),
+                                                Ink.hueText(scene.hue(pick.id())),
                                                 Look.BRACKET,
                                                 say("one pick: %s", size),
                                                 size)
@@ -110,17 +109,17 @@ final class KeyRule implements SignRule {
 
     /// Null unless a text compares the record with one in another partition.
     private static @Nullable Note order(
-            ShownReplica replica, Cell cell, Reader reader, Notes notes) {
-        KeyedRecords keyed = new KeyedRecords(notes.content(), notes.contents());
-        StageOptions options = notes.content().options();
+            ShownReplica replica, Cell cell, GroupProgress progress, Notes notes) {
+        KeyedRecords keyed = new KeyedRecords(notes.scene(), notes.contents());
+        StageOptions options = notes.scene().options();
         RecordFate record = keyed.in(cell);
         if (record == null || !options.refersTo(Sign.KEY_ORDER, replica.id(), cell.offset())) {
             return null;
         }
         Order order =
-                new Order(notes.contents(), options.names(), reader, keyed.comparedWith(record));
+                new Order(notes.contents(), options.names(), progress, keyed.comparedWith(record));
         if (!order.spansPartitions()
-                || (isAboutAllKeys(options) && !isExample(record, keyed, reader, notes))) {
+                || (isAboutAllKeys(options) && !isExample(record, keyed, progress, notes))) {
             return null;
         }
         boolean isNewest = order.all.getLast().equals(record);
@@ -131,9 +130,9 @@ final class KeyRule implements SignRule {
         }
         String fate = order.fate(record, replica.id());
         String suffix = fate.isEmpty() ? "" : ": " + fate;
-        SignMeaning meaning = order.reader.meaning(Sign.KEY_ORDER, Ink.TEXT, replica.subject());
+        SignMeaning meaning = order.progress.meaning(Sign.KEY_ORDER, Ink.TEXT, replica.subject());
         return replica.note(
-                        "key-order-" + order.reader.group().name(),
+                        "key-order-" + order.progress.group().name(),
                         meaning,
                         Look.FRAME,
                         which + suffix,
@@ -150,7 +149,7 @@ final class KeyRule implements SignRule {
     /// Words at all keys would fill the stage. So one key stands for them: the first that was read
     /// out of order, or else the first in several partitions.
     private static boolean isExample(
-            RecordFate record, KeyedRecords keyed, Reader reader, Notes notes) {
+            RecordFate record, KeyedRecords keyed, GroupProgress progress, Notes notes) {
         Map<String, List<RecordFate>> byKey =
                 keyed.of(record.id().producer()).stream()
                         .collect(
@@ -160,7 +159,7 @@ final class KeyRule implements SignRule {
                                         Collectors.toList()));
         return byKey.values().stream()
                 .map(all ->
-                        new Order(notes.contents(), notes.content().options().names(), reader, all))
+                        new Order(notes.contents(), notes.scene().options().names(), progress, all))
                 .filter(Order::spansPartitions)
                 .min(Comparator.comparing(order -> order.all.stream().noneMatch(order::isLate)))
                 .filter(order -> order.all.contains(record))
@@ -169,7 +168,10 @@ final class KeyRule implements SignRule {
 
     /// @param all the records that are compared, in the order of their sending
     private record Order(
-            RecordContents contents, ShownNames names, Reader reader, List<RecordFate> all) {
+            RecordContents contents,
+            ShownNames names,
+            GroupProgress progress,
+            List<RecordFate> all) {
         boolean spansPartitions() {
             return all.stream().map(RecordFate::partition).distinct().count() > 1;
         }
@@ -190,12 +192,12 @@ final class KeyRule implements SignRule {
             } else if (read(all.getLast()) != null) {
                 return say("still waits");
             }
-            return reader.group().members().stream()
+            return progress.group().members().stream()
                     .filter(member -> member.assignment().contains(id))
                     .map(member ->
                             say(
                                     "%s gets it",
-                                    names.of(Membership.clientOf(reader.group(), member))))
+                                    names.of(Membership.clientOf(progress.group(), member))))
                     .findFirst()
                     .orElse("");
         }
@@ -213,7 +215,7 @@ final class KeyRule implements SignRule {
         private @Nullable Read read(RecordFate record) {
             GroupPosition position =
                     contents.position(
-                            reader.group().name(),
+                            progress.group().name(),
                             new TopicPartition(record.topic(), record.partition()));
             return position == null
                     ? null

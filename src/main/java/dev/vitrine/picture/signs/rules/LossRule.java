@@ -42,7 +42,7 @@ final class LossRule implements SignRule {
         }
         Truncation cut =
                 replica.row() == null
-                        ? Truncation.newest(replica.partition(), log, notes.content().nowMs())
+                        ? Truncation.newest(replica.partition(), log, notes.scene().nowMs())
                         : replica.row().truncations().stream().findFirst().orElse(null);
         if (!log.lost().isEmpty()) {
             notes.add(lost(replica, log.lost()).after(span(log.lost())));
@@ -77,7 +77,7 @@ final class LossRule implements SignRule {
                                 say("only on this broker"),
                                 say("only here"))
                         .over(only.from(), only.to());
-        if (only.size() > 0 && notes.content().options().refersTo(onlyHere.meaning())) {
+        if (only.size() > 0 && notes.scene().options().refersTo(onlyHere.meaning())) {
             notes.add(onlyHere);
         } else if (replica.row() != null
                 && !replica.isUp()
@@ -91,7 +91,7 @@ final class LossRule implements SignRule {
                                     say("not copied"))
                             .after(new Range(replica.row().committedTo(), log.logEndOffset())));
         }
-        notes.content().left().stream()
+        notes.scene().left().stream()
                 .filter(ClientView::asksForNoAnswer)
                 .forEach(producer -> neverStored(replica, producer, notes));
     }
@@ -175,7 +175,7 @@ final class LossRule implements SignRule {
 
     private static String reason(ReplicaView log, Truncation cut, Notes notes) {
         long from = cut.ghost().range().from();
-        int epoch = notes.content().coloursEpochs() ? cut.ghost().epochAt(from) : -1;
+        int epoch = notes.scene().coloursEpochs() ? cut.ghost().epochAt(from) : -1;
         if (epoch >= 0 && log.epochAt(from - 1) == epoch) {
             return say(
                     "deleted: on the leader, epoch %s ends before offset %s", epoch, grouped(from));
@@ -200,7 +200,7 @@ final class LossRule implements SignRule {
     /// Records that were sent with acks=0 and never stored have no cell. Their note stands at the
     /// two records between which they belong.
     private static void neverStored(ShownReplica replica, ClientView producer, Notes notes) {
-        TopicView topic = notes.content().snapshot().topic(replica.id().topic());
+        TopicView topic = notes.scene().snapshot().topic(replica.id().topic());
         if (topic == null
                 || topic.partitions().size() != 1
                 || !producer.topic().equals(topic.name())) {
@@ -253,8 +253,8 @@ final class LossRule implements SignRule {
             String count = grouped(totals.lost());
             boolean isInNoLog =
                     notes.explains(Term.LOG)
-                            && notes.content().snapshot().brokersDown() == 0
-                            && notes.content().snapshot().partitionsOfUsers().stream()
+                            && notes.scene().snapshot().brokersDown() == 0
+                            && notes.scene().snapshot().partitionsOfUsers().stream()
                                     .flatMap(each -> each.logs().stream())
                                     .allMatch(log -> log.lost().isEmpty());
             SignMeaning meaning =

@@ -4,7 +4,7 @@ import dev.vitrine.lesson.Term;
 import dev.vitrine.picture.logs.Cell;
 import dev.vitrine.picture.scene.CellRun;
 import dev.vitrine.picture.scene.RecordContents;
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.signs.Note;
 
 import org.jspecify.annotations.Nullable;
@@ -17,17 +17,17 @@ import java.util.stream.Stream;
 
 /// Collects the notes of the rules, and knows which of them a text refers to.
 final class Notes {
-    private final StageContent content;
+    private final StageScene scene;
     private final RecordContents contents;
     private final List<Note> all = new ArrayList<>();
 
-    Notes(StageContent content, RecordContents contents) {
-        this.content = content;
+    Notes(StageScene scene, RecordContents contents) {
+        this.scene = scene;
         this.contents = contents;
     }
 
-    StageContent content() {
-        return content;
+    StageScene scene() {
+        return scene;
     }
 
     RecordContents contents() {
@@ -35,26 +35,24 @@ final class Notes {
     }
 
     boolean explains(Term term) {
-        return content.options().explains(term);
+        return scene.options().explains(term);
     }
 
     /// For news, which each step shows.
     void add(Note note) {
-        all.add(content.marked(note));
+        all.add(scene.marked(note));
     }
 
     /// For what a step with references shows only if one of them is to a sign of this kind.
     void addIfWanted(Note note) {
-        if (content.wants(Objects.requireNonNull(note.meaning().sign()))) {
+        if (scene.wants(Objects.requireNonNull(note.meaning().sign()))) {
             add(note);
         }
     }
 
-    /// For what is true in many steps. It is shown only while a text refers to it, or the step
-    /// implies it.
+    /// For what is true in many steps. It is shown only while a text refers to it.
     void addIfNamed(Note note) {
-        if (content.options().refersTo(note.meaning())
-                || content.implies(Objects.requireNonNull(note.meaning().sign()))) {
+        if (scene.options().refersTo(note.meaning())) {
             add(note);
         }
     }

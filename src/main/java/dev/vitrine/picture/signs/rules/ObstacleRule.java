@@ -6,8 +6,8 @@ import dev.vitrine.event.AclRule;
 import dev.vitrine.event.Event;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.picture.scene.Exchange;
-import dev.vitrine.picture.scene.StageContent;
 import dev.vitrine.picture.scene.StageOptions;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Ink;
 import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.signs.Note;
@@ -22,26 +22,20 @@ import dev.vitrine.projection.snapshot.Subject;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What became of a client's requests: their answer, a missing right, or a fault. Where the stage
-/// has lanes between clients and brokers, those show it.
-final class ObstacleRule implements SignRule {
-    @Override
-    public void ofClient(ClientView client, Notes notes) {
-        if (!notes.content().hasLanes()) {
-            all(client, notes);
-        }
-    }
+/// What became of a client's requests: their answer, a missing right, or a fault.
+final class ObstacleRule {
+    private ObstacleRule() {}
 
     static void all(ClientView client, Notes notes) {
-        StageContent content = notes.content();
+        StageScene scene = notes.scene();
         Subject subject = new Subject.OfClient(client.name());
-        Denial denial = content.snapshot().rights().denials().get(client.name());
+        Denial denial = scene.snapshot().rights().denials().get(client.name());
         if (denial != null) {
             SignMeaning meaning = SignMeaning.of(Sign.REFUSED, Ink.DANGER_TEXT, subject);
             String whole = say(denial.message());
             List<String> forms = new ArrayList<>(briefly(denial));
             // A lesson's sentence says the rest.
-            if (!content.isGrid() || !content.options().isLesson()) {
+            if (!scene.options().isLesson()) {
                 forms.addFirst(whole);
             }
             notes.add(
@@ -53,11 +47,11 @@ final class ObstacleRule implements SignRule {
                             .withTip(whole));
         }
         List<Exchange> own =
-                Exchange.of(content).stream()
+                Exchange.of(scene).stream()
                         .filter(each -> each.producer().name().equals(client.name()))
                         .toList();
         if (own.isEmpty()) {
-            UsualAnswer.of(content, client).ifPresent(notes::add);
+            UsualAnswer.of(scene, client).ifPresent(notes::add);
             held(client, notes);
         } else {
             exchange(own.getLast(), notes);
@@ -79,7 +73,7 @@ final class ObstacleRule implements SignRule {
     }
 
     private static void exchange(Exchange last, Notes notes) {
-        StageOptions options = notes.content().options();
+        StageOptions options = notes.scene().options();
         Sign barrier = last.kind() == Exchange.Kind.THROTTLED ? Sign.THROTTLED : Sign.BARRIER;
         if (!last.barrier(options).isEmpty()) {
             notes.add(
@@ -127,29 +121,29 @@ final class ObstacleRule implements SignRule {
     }
 
     private static void held(ClientView client, Notes notes) {
-        StageContent content = notes.content();
+        StageScene scene = notes.scene();
         Subject subject = new Subject.OfClient(client.name());
         List<Subject> about = new ArrayList<>(List.of(subject));
         String[] forms = {};
-        for (NodeView node : content.brokers()) {
-            if (client.isHere() && Exchange.isCut(content, client.name(), node.id())) {
+        for (NodeView node : scene.brokers()) {
+            if (client.isHere() && Exchange.isCut(scene, client.name(), node.id())) {
                 about.add(new Subject.OfNode(node.id()));
             }
         }
         int cuts = about.size() - 1;
-        if (cuts > 0 && cuts == content.brokers().size()) {
+        if (cuts > 0 && cuts == scene.brokers().size()) {
             forms = new String[] {say("no connection"), say("cut off")};
         } else if (cuts > 0) {
             // A broker that is cut off from everybody has the mark itself.
             about.removeIf(each ->
                     each instanceof Subject.OfNode(int id)
-                            && content.snapshot().isCutOff(id)
-                            && !content.names(Sign.BARRIER));
+                            && scene.snapshot().isCutOff(id)
+                            && !scene.names(Sign.BARRIER));
             if (about.getLast() instanceof Subject.OfNode(int id)) {
                 forms = new String[] {say("cannot reach broker %s", id), say("cut from %s", id)};
             }
         }
-        for (Held frame : content.snapshot().traffic().heldByFaults()) {
+        for (Held frame : scene.snapshot().traffic().heldByFaults()) {
             if (frame.client().equals(client.name())) {
                 about.add(
                         new Subject.OfNode(

@@ -3,264 +3,428 @@ package dev.vitrine.picture.signs.rules;
 import static dev.vitrine.picture.shapes.NumberFormats.grouped;
 import static dev.vitrine.text.Texts.say;
 
-import dev.vitrine.lesson.Lesson;
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Term;
 import dev.vitrine.picture.logs.Cell;
 import dev.vitrine.picture.logs.LogRow;
-import dev.vitrine.picture.scene.Reader;
-import dev.vitrine.picture.scene.Readings;
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.logs.RecordState;
+import dev.vitrine.picture.scene.GroupProgress;
+import dev.vitrine.picture.scene.MarkRoom;
+import dev.vitrine.picture.scene.ProgressFinder;
+import dev.vitrine.picture.scene.ReadCells;
+import dev.vitrine.picture.scene.RecordContents;
+import dev.vitrine.picture.scene.StageOptions;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Ink;
 import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.signs.Note;
 import dev.vitrine.picture.signs.Note.Look;
 import dev.vitrine.projection.snapshot.OffsetResets.Rewind;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
-import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.projection.snapshot.Snapshot.GroupView;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.workload.NewOffsets;
 import dev.vitrine.workload.ledger.GroupPosition.Read;
-
-import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Where in a log a group began, which records it has read, and which ones are its lag.
-final class ProgressRule implements SignRule {
-    @Override
-    public void ofReplica(ShownReplica replica, Notes notes) {
-        StageContent content = notes.content();
-        if (!content.isFocused()) {
-            return;
-        }
-        boolean hasTopics = content.picture() == Lesson.Picture.TOPICS;
-        List<Readings> groups = replica.readings(notes.contents());
-        for (Readings group : groups) {
-            if (isNamed(replica, group, notes, Sign.START)) {
-                began(replica, group, notes);
-            }
-            // The cards have a line of their own for each group, with these marks. Elsewhere the
-            // groups share one.
-            boolean hasLine = content.joinsBrokers() && groups.size() == 1;
-            boolean showsLag =
-                    (content.joinsBrokers() || hasTopics)
-                            && isNamed(replica, group, notes, Sign.LAG);
-            if (hasTopics || (hasLine && !Continuation.isOld(group, replica.id(), content))) {
-                continued(replica, group, notes);
-            }
-            if (hasLine
-                    && content.chapterNames(
-                            Sign.COMMITTED, Sign.LAG, Sign.FAILURE, Sign.COMMIT_RULE)) {
-                committed(replica, group, showsLag, notes);
-            }
-            if (showsLag) {
-                waiting(replica, group, hasTopics ? Look.FRAME : Look.BRACKET, notes);
-            }
-            if (content.isGrid()) {
-                unread(replica, group, notes);
-                heldBack(replica, group.reader(), notes);
-            }
-            if (hasLine && isNamed(replica, group, notes, Sign.RESET)) {
-                reset(replica, group.reader(), notes);
-            }
-
-            boolean explainsStep =
-                    content.implies(Sign.ISOLATION)
-                            || (hasLine && content.isAbout(group.reader().group()));
-            if ((content.joinsBrokers() && content.implies(Sign.READ) && explainsStep)
-                    || ((content.isGrid() || hasTopics)
-                            && isNamed(replica, group, notes, Sign.READ, Sign.POSITION))) {
-                Notes.runs(group.cells(), cell -> read(replica, group, cell, notes))
-                        .forEach(hasLine ? notes::add : notes::addIfRoom);
-            }
-        }
+/// How far a consumer group has come in a leader's log. Each method gives one mark, or nothing if
+/// it is not true or not worth saying.
+public record ProgressRule(StageScene scene, LogRow row, ReadCells readings) {
+    /// @param cells those that are shown, without truncated ones
+    public static ProgressRule of(
+            StageScene scene,
+            RecordContents contents,
+            GroupView group,
+            LogRow row,
+            List<Cell> cells) {
+        return new ProgressRule(
+                scene,
+                row,
+                new ReadCells(
+                        new ProgressFinder(scene, contents).of(group, row.log().id()), cells));
     }
 
-    private static void waiting(ShownReplica replica, Readings group, Look look, Notes notes) {
-        Reader reader = group.reader();
-        long end = replica.partition().highWatermark();
-        if (reader.committed() < 0 || reader.committed() >= end) {
-            return;
+    /// The marks that a text refers to.
+    public List<Note> named() {
+        return Stream.of(
+                        committed(),
+                        position(),
+                        continued(),
+                        notDone(),
+                        reset(),
+                        refusedReset(),
+                        read())
+                .flatMap(Optional::stream)
+                .filter(Note::isNamed)
+                .toList();
+    }
+
+    public GroupProgress progress() {
+        return readings.progress();
+    }
+
+    private StageOptions options() {
+        return scene.options();
+    }
+
+    private TopicPartition id() {
+        return row.log().id();
+    }
+
+    private String group() {
+        return scene.nameOf(progress().group().name());
+    }
+
+    private Subject replica() {
+        return new Subject.OfReplica(id().topic(), id().partition(), row.log().node());
+    }
+
+    private SignMeaning meaning(Sign sign) {
+        return progress().meaning(sign, progress().textInk(), replica());
+    }
+
+    private boolean isNamed(Sign... signs) {
+        return scene.names(signs)
+                && Stream.of(signs).map(this::meaning).anyMatch(options()::refersTo);
+    }
+
+    /// Whether the step is about this group, or about none.
+    private boolean matters() {
+        return !scene.isBesideThePoint(progress().group(), id())
+                || isNamed(Sign.POSITION, Sign.COMMITTED, Sign.LAG);
+    }
+
+    private Note note(String what, Look look, SignMeaning meaning, List<String> forms) {
+        return scene.note(
+                row.id(what + "-" + progress().group().name()),
+                look,
+                meaning,
+                forms.toArray(String[]::new));
+    }
+
+    /// Its id stays the same when another broker leads.
+    private Note atOffset(String what, Sign sign, long offset, List<String> forms) {
+        Note note =
+                scene.note(
+                        what + "-" + id() + "-" + progress().group().name(),
+                        Look.PILL,
+                        offset < 0 ? meaning(sign) : meaning(sign).at(offset, offset + 1),
+                        forms.toArray(String[]::new));
+        return offset < 0 ? note : note.before(offset);
+    }
+
+    /// Without a commit, the flag of a program from outside stands where it fetches.
+    public long flagOffset() {
+        if (progress().committed() >= 0
+                || progress().clients().stream().anyMatch(ClientView::inApp)) {
+            return progress().committed();
         }
-        String lag = grouped(end - reader.committed());
-        String sum =
+        return scene.snapshot()
+                .usage()
+                .position(progress().group().name(), id(), scene.snapshot().atMs());
+    }
+
+    /// Beside transactions "committed" has a second meaning. There a flag waits until a text refers
+    /// to it.
+    private boolean hasFlag() {
+        return options().explains(Term.COMMITTED_OFFSET)
+                && MarkRoom.hasFlags(scene)
+                && (scene.snapshot().transactions().isEmpty()
+                        || !scene.isFocused()
+                        || isNamed(Sign.COMMITTED));
+    }
+
+    public Optional<Note> committed() {
+        long offset = flagOffset();
+        boolean isNamed = isNamed(Sign.COMMITTED);
+        boolean isOneOfSeveral = scene.shownGroups().shown(id()).size() > 1;
+        boolean distracts = offset < 0 && isOneOfSeveral && !options().references().isEmpty();
+        if (!isNamed && (!hasFlag() || !matters() || distracts)) {
+            return Optional.empty();
+        }
+        String brief =
+                offset < 0
+                        ? say("nothing committed")
+                        : say(
+                                offset == progress().committed()
+                                        ? "committed %s"
+                                        : "fetches at %s, no commit",
+                                grouped(offset));
+        String whole = group() + ": " + brief;
+        List<String> forms =
+                new ArrayList<>(isOneOfSeveral ? List.of(whole, brief) : List.of(brief));
+        // During a question the explanation would be the answer.
+        if (isNamed && progress().committed() >= 0 && options().answers().offered().isEmpty()) {
+            forms.addFirst(explained(forms.getFirst()));
+        }
+        return Optional.of(
+                atOffset("committed", Sign.COMMITTED, progress().committed(), forms)
+                        .withTip(whole));
+    }
+
+    /// The flag where the position at the same offset has no room of its own.
+    public Note standingForPosition(Note flag) {
+        List<String> forms = new ArrayList<>(flag.forms());
+        forms.addFirst(
                 say(
-                        "end %s − committed %s = lag %s",
-                        grouped(end), grouped(reader.committed()), lag);
-        String words = say("lag %s", lag);
-        boolean hasSum = look == Look.BRACKET && isNamed(replica, group, notes, Sign.COMMITTED);
-        SignMeaning meaning = reader.meaning(Sign.LAG, reader.textInk(), replica.subject());
-        notes.addIfRoom(
-                replica.note(
-                                "waiting-" + reader.group().name(),
-                                meaning,
-                                look,
-                                hasSum ? sum : words,
-                                words)
-                        .withTip(sum)
-                        .over(reader.committed(), end));
+                        "%s = next to read",
+                        scene.shownGroups().shown(id()).size() > 1 ? flag.tip() : forms.getLast()));
+        return atOffset("committed", Sign.COMMITTED, progress().committed(), forms)
+                .withTip(flag.tip());
     }
 
-    /// The group's column has the number. This line shows its place in the log through the whole
-    /// chapter. It has words in the steps that need them.
-    private static void committed(
-            ShownReplica replica, Readings group, boolean showsLag, Notes notes) {
-        Reader reader = group.reader();
-        if (reader.committed() < 0) {
-            return;
+    /// The text with what follows from it, where the other signs do not show that.
+    private String explained(String text) {
+        if (!progress().hasOwner()) {
+            return say("%s = next to read", text);
         }
-        StageContent content = notes.content();
-        boolean isNamed = isNamed(replica, group, notes, Sign.COMMITTED);
-        boolean failsHere =
-                group.cells().stream()
-                        .anyMatch(cell ->
-                                reader.clients().stream()
-                                        .anyMatch(client -> Readings.failsOn(client, cell)));
-        String offset = grouped(reader.committed());
-        List<String> forms = new ArrayList<>();
-        if (content.names(Sign.COMMIT_RULE) && reader.commitsLast()) {
-            forms.add(say("then committed %s", offset));
-        } else if (isNamed
-                && !showsLag
-                && reader.committed() == replica.partition().logEnd()
-                && content.isFirstWithRecords(replica.id())) {
-            forms.add(say("committed %s: the next to read", offset));
+        long lag = Math.max(0, row.log().highWatermark() - progress().committed());
+        boolean isAhead = progress().commitsFirst() && progress().passed() < progress().committed();
+        return isAhead && options().explains(Term.LAG)
+                ? say("%s, so the lag is %s", text, grouped(lag))
+                : text;
+    }
+
+    /// Without an owner nobody reads next, and the flag says where the next owner starts. In free
+    /// play, the ticks and the flag of many logs say enough.
+    public Optional<Note> position() {
+        long next = readings.next();
+        boolean isWanted =
+                matters()
+                        && (progress().hasOwner() || !hasFlag())
+                        && scene.chapterWants(Sign.POSITION)
+                        && (options().isLesson() || scene.partitions().size() == 1);
+        if (next < 0 || !(isWanted || isNamed(Sign.POSITION))) {
+            return Optional.empty();
         }
-        boolean hasWords =
-                content.names(Sign.FAILURE)
-                        ? failsHere
-                        : isNamed || content.implies(Sign.COMMITTED);
-        forms.add(say("committed %s", offset));
-        notes.addIfRoom(
-                replica.note(
-                                "committed-here-" + reader.group().name(),
-                                reader.meaning(Sign.COMMITTED, reader.textInk(), replica.subject()),
-                                Look.PILL,
-                                hasWords && !showsLag
-                                        ? forms.toArray(String[]::new)
-                                        : new String[] {""})
-                        .before(reader.committed()));
-    }
-
-    private static void unread(ShownReplica replica, Readings group, Notes notes) {
-        Reader reader = group.reader();
-        Note words =
-                replica.note(
-                        "unread-" + reader.group().name(),
-                        reader.meaning(Sign.UNREAD, Ink.WARNING_TEXT, replica.subject()),
-                        Look.BRACKET,
-                        say("committed, but not done"),
-                        say("not done"));
-        Notes.runs(group.cells(), cell -> group.isOnlyCommitted(cell) ? words : null)
-                .forEach(notes::addIfNamed);
-    }
-
-    /// What an open transaction keeps from a group with `read_committed`.
-    private static void heldBack(ShownReplica replica, Reader reader, Notes notes) {
-        ReplicaView log = Objects.requireNonNull(replica.log());
-        if (notes.content().names(Sign.LAST_STABLE_OFFSET)
-                && reader.skipsAborted()
-                && Reader.isHeldBack(log)) {
-            notes.addIfRoom(
-                    replica.note(
-                                    "held-back-" + reader.group().name(),
-                                    reader.meaning(Sign.NOTE, reader.textInk(), replica.subject()),
-                                    Look.BRACKET,
-                                    say(
-                                            "held back from %s",
-                                            notes.content().nameOf(reader.group().name())),
-                                    say("held back"))
-                            .over(log.lastStableOffset(), log.highWatermark()));
+        List<String> forms =
+                new ArrayList<>(
+                        options().explains(Term.OFFSET)
+                                ? List.of(
+                                        say("%s reads next: %s", group(), grouped(next)),
+                                        say("next: %s", grouped(next)))
+                                : List.of(say("next")));
+        forms.add(say("next"));
+        if (progress().skipsAborted()
+                && GroupProgress.isHeldBack(row.log())
+                && next == row.log().lastStableOffset()) {
+            forms.set(0, say("%s must wait here", group()));
         }
+        return Optional.of(atOffset("reads", Sign.POSITION, next, forms).withTip(forms.getFirst()));
     }
 
-    private static void reset(ShownReplica replica, Reader reader, Notes notes) {
-        for (Rewind rewind : reader.group().past().resets().rewinds()) {
-            if (rewind.id().equals(replica.id())
-                    && 0 <= reader.committed()
-                    && reader.committed() < rewind.from()) {
-                notes.add(
-                        replica.note(
-                                        "reset-here-" + reader.group().name(),
-                                        reader.meaning(
-                                                Sign.RESET, reader.textInk(), replica.subject()),
-                                        Look.ARROW_BACK,
-                                        say(
-                                                "reset from %s to %s",
-                                                grouped(rewind.from()),
-                                                grouped(reader.committed())),
-                                        say("reset"))
-                                .over(reader.committed(), rewind.from()));
+    /// An earlier takeover would contradict a step about a rebalance, a gap or another group.
+    public Optional<Note> continued() {
+        boolean isWanted =
+                scene.names(Sign.CONTINUED)
+                        || (scene.chapterWants(Sign.CONTINUED)
+                                && !scene.names(Sign.STATE, Sign.SKIPPED, Sign.MISSED)
+                                && !scene.isBesideThePoint(progress().group(), id()));
+        return Optional.ofNullable(
+                        isWanted && !Continuation.isOld(readings, id(), scene)
+                                ? Continuation.of(readings, row, scene)
+                                : null)
+                .map(it ->
+                        note(
+                                        "continued",
+                                        Look.PILL,
+                                        meaning(Sign.CONTINUED).at(it.offset(), it.offset() + 1),
+                                        it.forms())
+                                .before(it.offset()));
+    }
+
+    /// Stands for the ticks at the records that the group has read.
+    public Optional<Note> read() {
+        boolean isWanted =
+                scene.names(Sign.READ)
+                        || scene.isAbout(progress().group())
+                        || scene.outlook().comparesGroups()
+                        || scene.shownGroups().shown(id()).stream()
+                                .noneMatch(other -> !other.isShared() && scene.isAbout(other));
+        long count = progress().reads().stream().mapToLong(Read::offset).distinct().count();
+        return isWanted && count > 0
+                ? Optional.of(
+                        note(
+                                "read",
+                                Look.STRONG,
+                                meaning(Sign.READ).at(0, progress().passed()),
+                                List.of("✓ " + say("%s read here", grouped(count)), "✓")))
+                : Optional.empty();
+    }
+
+    private boolean hasBrackets() {
+        return matters()
+                && scene.chapterWants(
+                        Sign.LAG,
+                        Sign.LAG_CHART,
+                        Sign.UNREAD,
+                        Sign.COMMITTED,
+                        Sign.POSITION,
+                        Sign.NOBODY_READS,
+                        Sign.COMMIT_RULE);
+    }
+
+    /// The records that the group has committed, and has not read.
+    public Optional<Note> notDone() {
+        if (!hasBrackets() || !options().explains(Term.COMMITTED_OFFSET)) {
+            return Optional.empty();
+        }
+        String count =
+                count(
+                        Math.max(progress().passed(), progress().knownFrom()),
+                        progress().committed());
+        return bracket(
+                Sign.UNREAD,
+                Ink.WARNING_TEXT,
+                readings::isOnlyCommitted,
+                List.of(say("%s committed, but not done", count), say("%s not done", count)));
+    }
+
+    /// The records that the group has neither read nor committed. They wait for a closed group also
+    /// in a lesson that has no word for it yet.
+    public Optional<Note> waiting() {
+        long from = Math.max(readings.next(), progress().committed());
+        long to = row.log().highWatermark();
+        boolean isAway = options().explains(Term.COMMITTED_OFFSET) && !progress().hasOwner();
+        if (from < 0
+                || from >= to
+                || scene.isOnItsWay(id(), to - 1, progress().clients())
+                || !hasBrackets()
+                || !(options().explains(Term.LAG) || isAway)) {
+            return Optional.empty();
+        }
+        // Beside the rule for commits, "waiting" would read as "not fetched yet".
+        String text =
+                say(isNamed(Sign.COMMIT_RULE) ? "%s not done" : "%s waiting", count(from, to));
+        if (from == progress().committed()
+                && progress().hasOwner()
+                && progress().clients().stream().anyMatch(each -> each.isHere() && !each.inApp())) {
+            // A broker does not see what a program from outside has processed.
+            text = say("lag %s", grouped(to - from));
+        }
+        List<String> forms = new ArrayList<>(List.of(text));
+        long deleted =
+                readings.cells().stream()
+                        .filter(cell ->
+                                from <= cell.offset() && cell.state() == RecordState.DELETED)
+                        .count();
+        if (from == progress().committed() && explainsLag(options(), replica())) {
+            forms.addFirst(
+                    say(
+                            "end %s − committed %s = lag %s",
+                            grouped(to), grouped(from), grouped(to - from)));
+        } else if (deleted > 0 && readings.cells().getFirst().offset() <= from) {
+            forms.addFirst(say("%s (+ %s deleted)", text, deleted));
+        }
+        return bracket(
+                Sign.LAG,
+                progress().textInk(),
+                cell -> from <= cell.offset() && cell.offset() < to && readings.gets(cell),
+                forms);
+    }
+
+    /// Whether the texts refer to the lag of a log, and to the end from which it is computed.
+    public static boolean explainsLag(StageOptions options, Subject replica) {
+        return options.refersTo(SignMeaning.of(Sign.LAG, Ink.TEXT, replica))
+                && options.refersTo(SignMeaning.of(Sign.HIGH_WATERMARK, Ink.TEXT, replica));
+    }
+
+    private Optional<Note> bracket(
+            Sign sign, Ink ink, Predicate<Cell> isMeant, List<String> forms) {
+        List<Cell> cells = readings.cells().stream().filter(isMeant).toList();
+        return cells.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        note(
+                                        sign.word(),
+                                        Look.BRACKET,
+                                        progress().meaning(sign, ink, replica()),
+                                        forms)
+                                .along(cells.getFirst().offset(), cells.getLast().offset() + 1));
+    }
+
+    /// The records between two offsets. Outside the row each offset counts as one.
+    private String count(long from, long to) {
+        long first = Math.max(from, row.log().logStartOffset());
+        long end = Math.min(to, row.log().logEndOffset());
+        long others =
+                readings.cells().stream()
+                        .filter(cell ->
+                                first <= cell.offset()
+                                        && cell.offset() < end
+                                        && (!readings.gets(cell) || readings.isDeadLetter(cell)))
+                        .count();
+        return grouped(end - first - others);
+    }
+
+    public Optional<Rewind> rewind() {
+        return progress().group().past().resets().rewinds().stream()
+                .filter(each -> each.id().equals(id()))
+                .reduce((_, next) -> next);
+    }
+
+    /// Where the committed offset was before a reset.
+    public Optional<Note> reset() {
+        return rewind().map(it ->
+                        note(
+                                        "reset",
+                                        Look.PILL,
+                                        meaning(Sign.RESET),
+                                        List.of(
+                                                say("before the reset: %s", grouped(it.from())),
+                                                say("before: %s", grouped(it.from()))))
+                                .before(it.from()))
+                .filter(Note::isNamed);
+    }
+
+    /// The time to which the step has reset the group. The brokers learn only the offset.
+    public Optional<Note> resetTime() {
+        for (Action action : options().actions()) {
+            if (action instanceof Action.SetOffsets(var offsets)
+                    && offsets.group().equals(progress().group().name())
+                    && offsets.topic().equals(id().topic())
+                    && offsets.position() instanceof NewOffsets.Position.Time(var time)
+                    && isFirstFrom(time.epochMs())) {
+                return reset().map(_ ->
+                        note(
+                                "reset-time",
+                                Look.FILLED_PILL,
+                                progress().meaning(Sign.RESET, Ink.ACCENT, replica()),
+                                List.of(say("reset to %s", time.timeOfDay()))));
             }
         }
+        return Optional.empty();
     }
 
-    private static void continued(ShownReplica replica, Readings group, Notes notes) {
-        LogRow row = replica.row();
-        Continuation last = row == null ? null : Continuation.of(group, row, notes.content());
-        if (last != null) {
-            Reader reader = group.reader();
-            notes.addIfNamed(
-                    replica.note(
-                                    "continued-" + reader.group().name(),
-                                    reader.meaning(
-                                                    Sign.CONTINUED,
-                                                    reader.textInk(),
-                                                    replica.subject())
-                                            .at(last.offset(), last.offset() + 1),
-                                    Look.PILL,
-                                    last.forms().toArray(String[]::new))
-                            .before(last.offset()));
-        }
+    /// Whether the flag is at the first record from a time on. It may be from another reset.
+    private boolean isFirstFrom(long timeMs) {
+        return readings.cells().stream()
+                .flatMap(cell -> Stream.ofNullable(cell.record()))
+                .filter(record -> record.timestampMs() >= timeMs)
+                .limit(1)
+                .anyMatch(record -> record.offset() == progress().committed());
     }
 
-    private static boolean isNamed(
-            ShownReplica replica, Readings group, Notes notes, Sign... signs) {
-        return Stream.of(signs)
-                .map(sign -> group.reader().meaning(sign, Ink.TEXT, replica.subject()))
-                .anyMatch(notes.content().options()::refersTo);
-    }
-
-    /// Null unless the group has read the record once.
-    private static @Nullable Note read(
-            ShownReplica replica, Readings group, Cell cell, Notes notes) {
-        List<Read> reads = group.of(cell);
-        if (reads.size() != 1) {
-            return null;
-        }
-        Reader reader = group.reader();
-        String name = notes.content().nameOf(reads.getFirst().consumer());
-        boolean isWork = notes.content().names(Sign.COMMIT_RULE) && reader.commitsLast();
-        return replica.note(
-                "read-by-" + reader.group().name(),
-                reader.meaning(Sign.READ, reader.textInk(), replica.subject()),
-                Look.ARROW,
-                isWork ? say("first processed by %s", name) : say("read by %s", name),
-                isWork ? say("first processed") : "✓ " + name,
-                isWork ? say("processed") : say("read"),
-                "✓");
-    }
-
-    /// Only for a group's only consumer while it runs, and if an earlier run has left no reads.
-    private static void began(ShownReplica replica, Readings group, Notes notes) {
-        Reader reader = group.reader();
-        List<Read> reads = reader.reads();
-        if (reader.clients().size() != 1 || reader.knownFrom() != 0) {
-            return;
-        }
-        ClientView consumer = reader.clients().getFirst();
-        if (!consumer.isHere()
-                || (reads.isEmpty() ? reader.passed() <= 0 : consumer.run().recordsBefore() > 0)) {
-            return;
-        }
-        notes.addIfRoom(
-                replica.note(
-                                "began-" + reader.group().name(),
-                                SignMeaning.of(Sign.NOTE, reader.textInk(), replica.subject()),
-                                Look.PILL,
-                                say("%s began here", notes.content().nameOf(consumer.name())),
-                                say("began here"))
-                        .before(reads.isEmpty() ? reader.passed() : reads.getFirst().offset()));
+    public Optional<Note> refusedReset() {
+        GroupView group = progress().group();
+        return group.past().resets().refused() > 0
+                        && !group.members().isEmpty()
+                        && isNamed(Sign.RESET_REFUSED)
+                ? Optional.of(
+                        note(
+                                "reset-refused",
+                                Look.FILLED_PILL,
+                                progress().meaning(Sign.RESET_REFUSED, Ink.DANGER_TEXT, replica()),
+                                List.of(
+                                        say("reset refused: the group still runs"),
+                                        say("reset refused"))))
+                : Optional.empty();
     }
 }

@@ -10,10 +10,10 @@ import dev.vitrine.picture.logs.Cell;
 import dev.vitrine.picture.logs.RecordState;
 import dev.vitrine.picture.logs.RecordText;
 import dev.vitrine.picture.scene.CellRun;
+import dev.vitrine.picture.scene.GroupProgress;
 import dev.vitrine.picture.scene.KeyedRecords;
-import dev.vitrine.picture.scene.Reader;
-import dev.vitrine.picture.scene.Readings;
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.ReadCells;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Ink;
 import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.signs.Note;
@@ -49,33 +49,33 @@ final class ReadingRule implements SignRule {
 
     @Override
     public void ofReplica(ShownReplica replica, Notes notes) {
-        StageContent content = notes.content();
+        StageScene scene = notes.scene();
         List<GroupView> groups = replica.groupsOfStep();
         for (GroupView group : replica.groups()) {
-            Readings readings = replica.readings(group, notes.contents());
-            boolean matters = groups.contains(group);
+            ReadCells readings = replica.readings(group, notes.contents());
+            boolean matters = groups.contains(group) || scene.outlook().comparesGroups();
             if (matters) {
                 ofGroup(replica, readings, notes);
             }
             boolean isNews =
                     matters
                             && (groups.size() == 1
-                                    || content.isAbout(group)
-                                    || content.implies(Sign.ISOLATION));
-            boolean isOneOfSeveral = content.readingGroups().shown(replica.id()).size() > 1;
+                                    || scene.isAbout(group)
+                                    || scene.outlook().comparesGroups());
+            boolean isOneOfSeveral = scene.shownGroups().shown(replica.id()).size() > 1;
             Notes.runs(
                             readings.cells(),
                             cell -> word(replica, notes, cell, readings, isOneOfSeveral))
                     .forEach(isNews ? notes::add : notes::addIfNamed);
         }
-        if (content.isGrid() && content.names(Sign.DEAD_LETTER) && origin(replica, notes)) {
+        if (scene.names(Sign.DEAD_LETTER) && origin(replica, notes)) {
             return;
         }
         if (replica.isLeader()
-                && (groups.isEmpty() || notes.content().names(Sign.DEAD_LETTER))
+                && (groups.isEmpty() || notes.scene().names(Sign.DEAD_LETTER))
                 && standsForTopic(replica, notes)
                 && notes.explains(Term.DEAD_LETTER_TOPIC)) {
-            notes.content().snapshot().clients().stream()
+            notes.scene().snapshot().clients().stream()
                     .filter(client ->
                             new ShownConsumer(client.settings())
                                     .deadLetterTopic()
@@ -84,7 +84,7 @@ final class ReadingRule implements SignRule {
                     .map(client ->
                             say(
                                     "copies of what %s cannot process",
-                                    notes.content().nameOf(client.name())))
+                                    notes.scene().nameOf(client.name())))
                     .forEach(text ->
                             notes.addIfWanted(
                                     replica.note(
@@ -100,10 +100,10 @@ final class ReadingRule implements SignRule {
     ///
     /// @return whether that is known
     private static boolean origin(ShownReplica replica, Notes notes) {
-        StageContent content = notes.content();
+        StageScene scene = notes.scene();
         RecordRow copy = replica.cells().isEmpty() ? null : replica.cells().getLast().record();
         boolean hasDeadLetters =
-                content.snapshot().clients().stream()
+                scene.snapshot().clients().stream()
                         .anyMatch(client ->
                                 new ShownConsumer(client.settings())
                                         .deadLetterTopic()
@@ -133,45 +133,50 @@ final class ReadingRule implements SignRule {
         return true;
     }
 
-    private static void ofGroup(ShownReplica replica, Readings group, Notes notes) {
-        Reader reader = group.reader();
+    private static void ofGroup(ShownReplica replica, ReadCells group, Notes notes) {
+        GroupProgress progress = group.progress();
         failure(replica, group, notes);
-        // Where records wait, the bracket at them says it, and in the grid the group's column.
-        if (!reader.hasOwner()
-                && !notes.content().isGrid()
-                && Math.max(0, reader.committed()) >= replica.partition().logEnd()) {
+        if (notes.scene()
+                .options()
+                .refersTo(progress.meaning(Sign.START, Ink.TEXT, replica.subject()))) {
+            began(replica, group, notes);
+        }
+        // Where records wait, the bracket at them says it.
+        if (!progress.hasOwner()
+                && Math.max(0, progress.committed()) >= replica.partition().logEnd()) {
             notes.addIfNamed(
                     replica.note(
-                            "unowned-" + reader.group().name(),
-                            reader.meaning(Sign.NOBODY_READS, Ink.WARNING_TEXT, replica.subject()),
+                            "unowned-" + progress.group().name(),
+                            progress.meaning(
+                                    Sign.NOBODY_READS, Ink.WARNING_TEXT, replica.subject()),
                             Look.FILLED_PILL,
                             say("nobody reads")));
         }
-        Notes.runs(group.cells(), cell -> copied(replica, reader, cell, notes)).forEach(notes::add);
-        CellRun.of(group.cells(), cell -> isMissed(replica, cell, reader, notes) ? true : null)
-                .forEach(run -> missed(replica, reader, run.from(), run.to(), notes));
-        if (notes.content().isGrid()
-                && group.cells().stream()
-                        .noneMatch(cell -> isMissed(replica, cell, reader, notes))) {
-            missedOutOfView(replica, reader, notes);
+        Notes.runs(group.cells(), cell -> copied(replica, progress, cell, notes))
+                .forEach(notes::add);
+        CellRun.of(group.cells(), cell -> isMissed(replica, cell, progress, notes) ? true : null)
+                .forEach(run -> missed(replica, progress, run.from(), run.to(), notes));
+        if (group.cells().stream().noneMatch(cell -> isMissed(replica, cell, progress, notes))) {
+            missedOutOfView(replica, progress, notes);
         }
     }
 
-    private static void missedOutOfView(ShownReplica replica, Reader reader, Notes notes) {
+    private static void missedOutOfView(ShownReplica replica, GroupProgress progress, Notes notes) {
         long start = Objects.requireNonNull(replica.log()).logStartOffset();
         long read =
-                reader.reads().stream()
+                progress.reads().stream()
                         .mapToLong(Read::offset)
-                        .filter(offset -> reader.knownFrom() <= offset && offset < start)
+                        .filter(offset -> progress.knownFrom() <= offset && offset < start)
                         .distinct()
                         .count();
-        if (reader.knownFrom() < start - read) {
+        if (progress.knownFrom() < start - read) {
             notes.addIfNamed(
                     replica.note(
-                                    "missed-" + reader.group().name(),
-                                    reader.meaning(Sign.MISSED, Ink.DANGER_TEXT, replica.subject()),
+                                    "missed-" + progress.group().name(),
+                                    progress.meaning(
+                                            Sign.MISSED, Ink.DANGER_TEXT, replica.subject()),
                                     Look.FILLED_PILL,
-                                    say("%s never read", start - read - reader.knownFrom()),
+                                    say("%s never read", start - read - progress.knownFrom()),
                                     say("missed"))
                             .before(start));
         }
@@ -181,7 +186,7 @@ final class ReadingRule implements SignRule {
     private static boolean standsForTopic(ShownReplica replica, Notes notes) {
         return replica.partition().logEnd() > 0
                 || (replica.id().partition() == 0
-                        && notes.content().partitions().stream()
+                        && notes.scene().partitions().stream()
                                 .noneMatch(each ->
                                         each.id().topic().equals(replica.id().topic())
                                                 && each.logEnd() > 0));
@@ -191,73 +196,72 @@ final class ReadingRule implements SignRule {
             ShownReplica replica,
             Notes notes,
             Cell cell,
-            Readings readings,
+            ReadCells readings,
             boolean isOneOfSeveral) {
-        StageContent content = notes.content();
-        Reader reader = readings.reader();
-        String group = reader.group().name();
+        StageScene scene = notes.scene();
+        GroupProgress progress = readings.progress();
+        String group = progress.group().name();
         int times = readings.of(cell).size();
         if (times > 1) {
-            SignMeaning meaning = reader.meaning(Sign.TWICE, Ink.WARNING_TEXT, replica.subject());
+            SignMeaning meaning = progress.meaning(Sign.TWICE, Ink.WARNING_TEXT, replica.subject());
             String whole = times == 2 ? say("read twice") : say("read %s times", times);
             String longest =
-                    times == 2 && isOneOfSeveral && content.isGrid()
-                            ? say("read twice by %s", content.nameOf(group))
+                    times == 2 && isOneOfSeveral
+                            ? say("read twice by %s", scene.nameOf(group))
                             : whole;
             return replica.note("twice-" + group, meaning, Look.BAR, longest, whole, "×" + times)
-                    .withTip(say("Read more than once by %s", content.nameOf(group)));
+                    .withTip(say("Read more than once by %s", scene.nameOf(group)));
         }
         if (cell.part() == TransactionPart.ABORTED
-                && reader.skipsAborted()
+                && progress.skipsAborted()
                 && cell.offset() < readings.next()) {
-            SignMeaning meaning = reader.meaning(Sign.SKIPPED, reader.textInk(), replica.subject());
+            SignMeaning meaning =
+                    progress.meaning(Sign.SKIPPED, progress.textInk(), replica.subject());
             return replica.note(
                             "left-out-" + group,
                             meaning,
                             Look.BAR,
                             isOneOfSeveral
-                                    ? say("not read by %s", content.nameOf(group))
+                                    ? say("not read by %s", scene.nameOf(group))
                                     : say("not read"),
                             say("not read"),
-                            content.joinsBrokers() || content.options().refersTo(meaning)
-                                    ? say("not read")
-                                    : "–")
+                            scene.options().refersTo(meaning) ? say("not read") : "–")
                     .withTip(cell.part().text());
         }
-        return readings.hasSkipped(cell) && copied(replica, reader, cell, notes) == null
+        return readings.hasSkipped(cell) && copied(replica, progress, cell, notes) == null
                 ? replica.note(
                                 "skipped-" + group,
-                                reader.meaning(Sign.SKIPPED, Ink.DANGER_TEXT, replica.subject()),
+                                progress.meaning(Sign.SKIPPED, Ink.DANGER_TEXT, replica.subject()),
                                 Look.BAR,
                                 isOneOfSeveral
-                                        ? say("skipped by %s", content.nameOf(group))
+                                        ? say("skipped by %s", scene.nameOf(group))
                                         : say("skipped"),
                                 say("skipped"))
-                        .withTip(say("Skipped by %s: it was never read", content.nameOf(group)))
+                        .withTip(say("Skipped by %s: it was never read", scene.nameOf(group)))
                 : null;
     }
 
     /// At the record on which the consumers failed, after which no other one has started.
-    private static void failure(ShownReplica replica, Readings readings, Notes notes) {
-        Reader reader = readings.reader();
+    private static void failure(ShownReplica replica, ReadCells readings, Notes notes) {
+        GroupProgress progress = readings.progress();
         List<ClientView> failed =
-                reader.clients().stream()
+                progress.clients().stream()
                         .sorted(Comparator.comparingLong(client -> -client.run().startedAtMs()))
                         .takeWhile(client ->
-                                Objects.equals(client.exception(), Readings.PROCESSING_EXCEPTION))
+                                Objects.equals(client.exception(), ReadCells.PROCESSING_EXCEPTION))
                         .toList();
-        SignMeaning meaning = reader.meaning(Sign.FAILURE, Ink.DANGER_TEXT, replica.subject());
+        SignMeaning meaning = progress.meaning(Sign.FAILURE, Ink.DANGER_TEXT, replica.subject());
         readings.cells().stream()
-                .filter(cell -> cell.offset() >= reader.committed())
-                .filter(cell -> failed.stream().anyMatch(client -> Readings.failsOn(client, cell)))
+                .filter(cell -> cell.offset() >= progress.committed())
+                .filter(cell -> failed.stream().anyMatch(client -> ReadCells.failsOn(client, cell)))
                 .limit(1)
                 .forEach(cell ->
                         notes.add(
                                 replica.note(
-                                                "failure-" + reader.group().name(),
+                                                "failure-" + progress.group().name(),
                                                 meaning,
                                                 Look.FRAME,
-                                                failures(failed, cell, notes.content()))
+                                                failures(failed, cell, notes.scene()))
                                         .withTip(
                                                 say(
                                                         "%s could not process this record",
@@ -265,19 +269,21 @@ final class ReadingRule implements SignRule {
                                         .over(cell.offset(), cell.offset() + 1)));
     }
 
-    /// In the grid the words share their line, so they are long only while a text refers to them.
-    /// On the cards a value would push the readers' ticks away.
-    private static String[] failures(List<ClientView> failed, Cell cell, StageContent content) {
+    /// The words share their line, so they are long only while a text refers to them.
+    private static String[] failures(List<ClientView> failed, Cell cell, StageScene scene) {
         int consumers = failed.size();
-        if (content.isGrid() && !content.wants(Sign.FAILURE)) {
+        if (!scene.wants(Sign.FAILURE)) {
             return new String[] {say("failed")};
         }
         String value = RecordText.withoutFilling(Objects.requireNonNull(cell.record()));
         List<String> forms = new ArrayList<>();
-        if (content.isGrid() && consumers == 1 && failed.getFirst().run().recordsBefore() > 0) {
+        if (consumers == 1 && failed.getFirst().run().recordsBefore() > 0) {
             forms.add(say("restarted, and failed here"));
         }
-        if (content.isGrid() && !value.isEmpty() && value.length() <= QUOTED_MAX) {
+        if (!value.isEmpty()
+                && !value.equals(cell.text())
+                && !scene.names(Sign.VALUE)
+                && value.length() <= QUOTED_MAX) {
             forms.add(
                     consumers == 1
                             ? say("failed on the value “%s”", value)
@@ -292,26 +298,23 @@ final class ReadingRule implements SignRule {
     }
 
     private static @Nullable Note copied(
-            ShownReplica replica, Reader reader, Cell cell, Notes notes) {
+            ShownReplica replica, GroupProgress progress, Cell cell, Notes notes) {
         RecordRow row = cell.record();
-        for (ClientView client : reader.clients()) {
+        for (ClientView client : progress.clients()) {
             TopicView topic =
-                    notes.content()
+                    notes.scene()
                             .snapshot()
                             .topic(new ShownConsumer(client.settings()).deadLetterTopic());
             if (row != null
                     && topic != null
-                    && Readings.failsOn(client, cell)
+                    && ReadCells.failsOn(client, cell)
                     && has(topic, row.value(), notes)) {
                 SignMeaning meaning =
-                        reader.meaning(Sign.DEAD_LETTER, Ink.WARNING_TEXT, replica.subject());
+                        progress.meaning(Sign.DEAD_LETTER, Ink.WARNING_TEXT, replica.subject());
                 return replica.note(
-                                "copied-" + reader.group().name(),
+                                "copied-" + progress.group().name(),
                                 meaning,
                                 Look.FRAME,
-                                notes.content().isGrid()
-                                        ? say("copied to %s", topic.name())
-                                        : say("copied"),
                                 say("copied"))
                         .withTip(say("Copied to the topic %s", topic.name()));
             }
@@ -332,17 +335,18 @@ final class ReadingRule implements SignRule {
                 .anyMatch(row -> row != null && row.value().equals(value));
     }
 
-    private static boolean isMissed(ShownReplica replica, Cell cell, Reader reader, Notes notes) {
+    private static boolean isMissed(
+            ShownReplica replica, Cell cell, GroupProgress progress, Notes notes) {
         return cell.state() == RecordState.DELETED
-                && notes.content().options().refersTo(Sign.MISSED, replica.id(), cell.offset())
-                && cell.offset() >= reader.knownFrom()
-                && reader.reads().stream().noneMatch(read -> read.offset() == cell.offset());
+                && notes.scene().options().refersTo(Sign.MISSED, replica.id(), cell.offset())
+                && cell.offset() >= progress.knownFrom()
+                && progress.reads().stream().noneMatch(read -> read.offset() == cell.offset());
     }
 
     private static void missed(
-            ShownReplica replica, Reader reader, long from, long to, Notes notes) {
-        String group = reader.group().name();
-        SignMeaning meaning = reader.meaning(Sign.MISSED, Ink.DANGER_TEXT, replica.subject());
+            ShownReplica replica, GroupProgress progress, long from, long to, Notes notes) {
+        String group = progress.group().name();
+        SignMeaning meaning = progress.meaning(Sign.MISSED, Ink.DANGER_TEXT, replica.subject());
         String key = to - from == 1 ? deletedKey(replica, from, notes) : null;
         Note note =
                 to - from > 1
@@ -352,7 +356,7 @@ final class ReadingRule implements SignRule {
                                 Look.BAR,
                                 say(
                                         "%s never read these %s",
-                                        notes.content().nameOf(group), to - from),
+                                        notes.scene().nameOf(group), to - from),
                                 say("%s never read", to - from),
                                 say("missed"))
                         : replica.note(
@@ -366,19 +370,19 @@ final class ReadingRule implements SignRule {
                                                 from, key),
                                 say("missed"));
         notes.add(
-                note.withTip(say("Deleted before %s read it", notes.content().nameOf(group)))
+                note.withTip(say("Deleted before %s read it", notes.scene().nameOf(group)))
                         .over(from, to));
     }
 
     /// The key of a deleted record that was a tombstone; null if that is not certain. Compaction
     /// deletes the last record of a key only if it is a tombstone.
     private static @Nullable String deletedKey(ShownReplica replica, long offset, Notes notes) {
-        Snapshot snapshot = notes.content().snapshot();
+        Snapshot snapshot = notes.scene().snapshot();
         TopicView topic = snapshot.topic(replica.id().topic());
         if (topic == null || !"compact".equals(topic.configs().get("cleanup.policy"))) {
             return null;
         }
-        KeyedRecords keyed = new KeyedRecords(notes.content(), notes.contents());
+        KeyedRecords keyed = new KeyedRecords(notes.scene(), notes.contents());
         List<RecordFate> since =
                 snapshot.clients().stream()
                         .flatMap(client -> keyed.of(client.name()).stream())
@@ -397,5 +401,29 @@ final class ReadingRule implements SignRule {
         return since.stream().skip(1).anyMatch(each -> Objects.equals(each.key(), key))
                 ? null
                 : key;
+    }
+
+    /// Only for a group's only consumer while it runs, and if an earlier run has left no reads.
+    private static void began(ShownReplica replica, ReadCells group, Notes notes) {
+        GroupProgress progress = group.progress();
+        List<Read> reads = progress.reads();
+        if (progress.clients().size() != 1 || progress.knownFrom() != 0) {
+            return;
+        }
+        ClientView consumer = progress.clients().getFirst();
+        if (!consumer.isHere()
+                || (reads.isEmpty()
+                        ? progress.passed() <= 0
+                        : consumer.run().recordsBefore() > 0)) {
+            return;
+        }
+        notes.addIfRoom(
+                replica.note(
+                                "began-" + progress.group().name(),
+                                SignMeaning.of(Sign.NOTE, progress.textInk(), replica.subject()),
+                                Look.PILL,
+                                say("%s began here", notes.scene().nameOf(consumer.name())),
+                                say("began here"))
+                        .before(reads.isEmpty() ? progress.passed() : reads.getFirst().offset()));
     }
 }

@@ -30,12 +30,19 @@ final class RecordRule implements SignRule {
         List<Cell> cells = replica.cells();
         Notes.runs(cells, cell -> word(replica, cell, cells, notes)).forEach(notes::add);
         named(replica, notes);
-        for (Cell cell : cells) {
+        boolean isBrokerNamed =
+                notes.scene().options().references().stream()
+                        .anyMatch(each ->
+                                each.sign() == Sign.VALUE
+                                        && each.subjects()
+                                                .contains(new Subject.OfNode(replica.node())));
+        for (Cell cell :
+                isBrokerNamed
+                        ? replica.all().stream().filter(each -> each.ghost() == null).toList()
+                        : cells) {
             RecordRow record = cell.record();
             if (record != null
-                    && notes.content()
-                            .options()
-                            .refersTo(Sign.VALUE, replica.id(), cell.offset())) {
+                    && notes.scene().options().refersTo(Sign.VALUE, replica.id(), cell.offset())) {
                 notes.addIfNamed(
                         replica.note(
                                         Sign.VALUE,
@@ -56,7 +63,7 @@ final class RecordRule implements SignRule {
                         SignMeaning.of(Sign.RECORDS, Ink.TEXT, replica.subject()),
                         Look.FRAME,
                         "");
-        List<Reference> all = notes.content().options().references();
+        List<Reference> all = notes.scene().options().references();
         // An explanation takes the place of the sentence before it.
         boolean isResult = all.stream().anyMatch(Reference::isResult);
         for (Reference each : all) {
@@ -73,7 +80,8 @@ final class RecordRule implements SignRule {
                     && offsets != null
                     && isHere
                     && replica.cells().stream().anyMatch(cell -> cell.offset() >= offsets.to() - 1)
-                    && (offsets.size() < replica.cells().size() || notes.content().isGrid())) {
+                    && (offsets.size() < replica.cells().size()
+                            || notes.scene().partitions().size() > 1)) {
                 notes.add(frame.over(offsets.from(), offsets.to()));
             }
         }
@@ -81,7 +89,7 @@ final class RecordRule implements SignRule {
 
     private static @Nullable Note word(
             ShownReplica replica, Cell cell, List<Cell> cells, Notes notes) {
-        StageOptions options = notes.content().options();
+        StageOptions options = notes.scene().options();
         Note word = notes.explains(Term.TRANSACTION) ? ofTransaction(replica, cell.part()) : null;
         // Committed records and markers are the usual thing, so their words wait for a text.
         if (word != null && (cell.part().isWithheld() || options.refersTo(word.meaning()))) {

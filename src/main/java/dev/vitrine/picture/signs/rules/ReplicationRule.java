@@ -6,7 +6,7 @@ import static dev.vitrine.text.Texts.say;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.picture.scene.Replication;
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Ink;
 import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.signs.Note.Look;
@@ -28,14 +28,10 @@ final class ReplicationRule implements SignRule {
                             Ink.WARNING_TEXT,
                             Look.FILLED_PILL,
                             say("copying stopped"),
-                            say("stopped")));
+                            say("no copying")));
         }
         if (replica.isUp()
-                && !notes.content()
-                        .snapshot()
-                        .throttling()
-                        .of(partition, replica.node())
-                        .isEmpty()) {
+                && !notes.scene().snapshot().throttling().of(partition, replica.node()).isEmpty()) {
             notes.add(
                     replica.note(
                             Sign.THROTTLED,
@@ -43,6 +39,16 @@ final class ReplicationRule implements SignRule {
                             Look.FILLED_PILL,
                             say("copies slowly: throttled"),
                             say("throttled")));
+        }
+        if (notes.scene().names(Sign.COPY_LINE)
+                && replication.followers().contains(replica.node())) {
+            notes.addIfNamed(
+                    replica.note(
+                            Sign.COPY_LINE,
+                            Ink.hueText(notes.scene().hue(replica.id())),
+                            Look.PILL,
+                            say("copies from broker %s", partition.leader()),
+                            say("copies")));
         }
         placeInList(replica, notes);
         if (log == null) {
@@ -101,7 +107,7 @@ final class ReplicationRule implements SignRule {
 
     private static void placeInList(ShownReplica replica, Notes notes) {
         PartitionView partition = replica.partition();
-        StageContent content = notes.content();
+        StageScene scene = notes.scene();
         SignMeaning listed = SignMeaning.of(Sign.REPLICA_LIST, Ink.ACCENT, replica.subject());
         if (notes.explains(Term.REASSIGNMENT) && partition.adding().contains(replica.node())) {
             notes.add(replica.note("arriving", listed, Look.FILLED_PILL, say("arriving")));
@@ -110,9 +116,9 @@ final class ReplicationRule implements SignRule {
             notes.add(replica.note("leaving", listed, Look.PILL, say("leaving")));
         }
         boolean isAboutOrder =
-                content.isFocused()
-                        ? content.options().refersTo(listed) && !replica.replication().hasRacks()
-                        : content.options().isLesson() && content.partitions().size() == 1;
+                scene.isFocused()
+                        ? scene.options().refersTo(listed) && !replica.replication().hasRacks()
+                        : scene.options().isLesson() && scene.partitions().size() == 1;
         if (partition.preferredLeader() == replica.node()
                 && partition.replicas().size() > 1
                 && notes.explains(Term.PREFERRED_LEADER)

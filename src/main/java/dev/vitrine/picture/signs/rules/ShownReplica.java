@@ -4,8 +4,8 @@ import dev.vitrine.event.TopicPartition;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.picture.logs.Cell;
 import dev.vitrine.picture.logs.LogRow;
-import dev.vitrine.picture.scene.GroupReaders;
-import dev.vitrine.picture.scene.Readings;
+import dev.vitrine.picture.scene.ProgressFinder;
+import dev.vitrine.picture.scene.ReadCells;
 import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.picture.scene.Replication;
 import dev.vitrine.picture.shapes.Ink;
@@ -40,7 +40,7 @@ record ShownReplica(Replication replication, int node, @Nullable LogRow row, Lis
     }
 
     boolean isUp() {
-        return replication.content().isUp(node);
+        return replication.scene().isUp(node);
     }
 
     boolean isLeader() {
@@ -74,14 +74,14 @@ record ShownReplica(Replication replication, int node, @Nullable LogRow row, Lis
     }
 
     /// What each group that matters in the step has done with the cells.
-    List<Readings> readings(RecordContents contents) {
+    List<ReadCells> readings(RecordContents contents) {
         return groupsOfStep().stream().map(group -> readings(group, contents)).toList();
     }
 
     /// Those of [#groups] that matter in the step.
     List<GroupView> groupsOfStep() {
         return groups().stream()
-                .filter(group -> !replication.content().isBesideThePoint(group, id()))
+                .filter(group -> !replication.scene().isBesideThePoint(group, id()))
                 .toList();
     }
 
@@ -89,13 +89,13 @@ record ShownReplica(Replication replication, int node, @Nullable LogRow row, Lis
     List<GroupView> groups() {
         return cells().isEmpty()
                 ? List.of()
-                : replication.content().readingGroups().shown(id()).stream()
+                : replication.scene().shownGroups().shown(id()).stream()
                         .filter(group -> !group.isShared())
                         .toList();
     }
 
-    Readings readings(GroupView group, RecordContents contents) {
-        return new Readings(
-                new GroupReaders(replication.content(), contents).of(group, id()), cells());
+    ReadCells readings(GroupView group, RecordContents contents) {
+        return new ReadCells(
+                new ProgressFinder(replication.scene(), contents).of(group, id()), cells());
     }
 }

@@ -4,7 +4,7 @@ import dev.vitrine.picture.logs.Cell;
 import dev.vitrine.picture.logs.LogRow;
 import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.picture.scene.Replication;
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.signs.Note;
@@ -17,9 +17,10 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 /// Asks all rules for their notes. The most important ones come first.
-public record SignRules(StageContent content, RecordContents contents) {
+public record SignRules(StageScene scene, RecordContents contents) {
     private static final List<SignRule> ALL =
             List.of(
                     new LossRule(),
@@ -29,22 +30,17 @@ public record SignRules(StageContent content, RecordContents contents) {
                     new DeliveryRule(),
                     new KeyRule(),
                     new ReadingRule(),
-                    new ProgressRule(),
                     new BatchRule(),
                     new CleanupRule(),
-                    new StorageRule(),
-                    new ShareRule(),
-                    new RightsRule(),
                     new TopicRule(),
-                    new AddressRule(),
-                    new ObstacleRule());
+                    new AddressRule());
 
     /// @param row null if no records are shown
     /// @param cells those that are shown
     public List<Note> ofReplica(
             PartitionView partition, int node, @Nullable LogRow row, List<Cell> cells) {
         ShownReplica replica =
-                new ShownReplica(new Replication(content, partition), node, row, cells);
+                new ShownReplica(new Replication(scene, partition), node, row, cells);
         return ask((rule, notes) -> rule.ofReplica(replica, notes));
     }
 
@@ -56,14 +52,21 @@ public record SignRules(StageContent content, RecordContents contents) {
         return ask((rule, notes) -> rule.ofClient(client, notes));
     }
 
-    /// What a text refers to and the lanes had no room for.
-    ///
-    /// @param drawn the elements of the lanes and cards
-    public List<Note> besideLanes(ClientView client, List<DrawnElement> drawn) {
-        Notes notes = new Notes(content, contents);
+    /// What became of a client's requests. A frame with lanes shows that on them.
+    public List<Note> ofRequests(ClientView client) {
+        Notes notes = new Notes(scene, contents);
         ObstacleRule.all(client, notes);
+        return notes.all();
+    }
+
+    public List<Note> ofClientAndRequests(ClientView client) {
+        return Stream.concat(ofClient(client).stream(), ofRequests(client).stream()).toList();
+    }
+
+    /// Those of [#ofRequests] that a text refers to, and that are not among some elements.
+    public List<Note> besideLanes(ClientView client, List<DrawnElement> drawn) {
         Subject subject = new Subject.OfClient(client.name());
-        return notes.all().stream()
+        return ofRequests(client).stream()
                 .filter(Note::isNamed)
                 .filter(note ->
                         drawn.stream()
@@ -75,7 +78,7 @@ public record SignRules(StageContent content, RecordContents contents) {
     }
 
     private List<Note> ask(BiConsumer<SignRule, Notes> question) {
-        Notes notes = new Notes(content, contents);
+        Notes notes = new Notes(scene, contents);
         ALL.forEach(rule -> question.accept(rule, notes));
         return notes.all();
     }

@@ -3,7 +3,7 @@ package dev.vitrine.picture.signs.rules;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Sign;
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Ink;
 import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.signs.Note;
@@ -22,11 +22,11 @@ import java.util.List;
 final class TopicRule implements SignRule {
     @Override
     public void ofReplica(ShownReplica replica, Notes notes) {
-        StageContent content = notes.content();
-        TopicView topic = content.snapshot().topic(replica.id().topic());
+        StageScene scene = notes.scene();
+        TopicView topic = scene.snapshot().topic(replica.id().topic());
         if (topic == null
                 || !replica.standsForPartition()
-                || content.options().references().isEmpty()) {
+                || scene.options().references().isEmpty()) {
             return;
         }
         if (replica.id().partition() == 0) {
@@ -62,7 +62,7 @@ final class TopicRule implements SignRule {
     }
 
     private static void ofTopic(ShownReplica replica, String topic, Notes notes) {
-        Snapshot snapshot = notes.content().snapshot();
+        Snapshot snapshot = notes.scene().snapshot();
         TopicCreation creation = snapshot.diagnostics().topicCreation();
         if (creation.automatic().contains(topic)) {
             pill(
@@ -126,18 +126,18 @@ final class TopicRule implements SignRule {
 
     @Override
     public void ofBroker(NodeView broker, Notes notes) {
-        StageContent content = notes.content();
-        if (content.rowsOn(broker.id()).isEmpty()) {
+        StageScene scene = notes.scene();
+        if (scene.rowsOn(broker.id()).isEmpty()) {
             pill(
                     broker,
                     notes,
                     Sign.NO_REPLICA,
                     Ink.WARNING_TEXT,
-                    noReplica(content),
+                    noReplica(scene),
                     say("has no replica"),
                     say("empty"));
-        } else if (content.partitions().size() > 1) {
-            content.partitions().stream()
+        } else if (scene.partitions().size() > 1) {
+            scene.partitions().stream()
                     .filter(each -> !each.replicas().contains(broker.id()))
                     .limit(1)
                     .forEach(each ->
@@ -152,7 +152,7 @@ final class TopicRule implements SignRule {
         if (!broker.isUp()) {
             return;
         }
-        if (content.snapshot().diagnostics().topicCreation().switchedOff().contains(broker.id())) {
+        if (scene.snapshot().diagnostics().topicCreation().switchedOff().contains(broker.id())) {
             pill(
                     broker,
                     notes,
@@ -171,18 +171,18 @@ final class TopicRule implements SignRule {
                     say("creates topics"),
                     say("creates"));
         }
-        if (content.snapshot().transactions().stream()
+        if (scene.snapshot().transactions().stream()
                 .anyMatch(each -> each.coordinator() == broker.id())) {
             pill(broker, notes, Sign.COORDINATOR, Ink.ACCENT, say("transaction coordinator"));
         }
     }
 
-    private static String noReplica(StageContent content) {
-        if (content.partitions().size() != 1) {
+    private static String noReplica(StageScene scene) {
+        if (scene.partitions().size() != 1) {
             return say("has no replica");
         }
-        PartitionView only = content.partitions().getFirst();
-        List<Integer> down = only.replicas().stream().filter(node -> !content.isUp(node)).toList();
+        PartitionView only = scene.partitions().getFirst();
+        List<Integer> down = only.replicas().stream().filter(node -> !scene.isUp(node)).toList();
         return down.size() == 1
                 ? say("gets no replica: Kafka waits for broker %s", down.getFirst())
                 : say("has no replica of %s", only.id());

@@ -5,7 +5,7 @@ import static dev.vitrine.text.Texts.say;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.picture.scene.Replication;
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Ink;
 import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.signs.Note;
@@ -25,8 +25,8 @@ import java.util.Optional;
 public final class UsualAnswer {
     private UsualAnswer() {}
 
-    /// On a focused stage only waiting is news.
-    public static Optional<Note> of(StageContent content, ClientView producer) {
+    /// A chapter with references shows "stored" only while a text refers to it.
+    public static Optional<Note> of(StageScene scene, ClientView producer) {
         Delivery delivery = producer.delivery();
         Produced totals = producer.produced();
 
@@ -44,7 +44,7 @@ public final class UsualAnswer {
         for (Attempt each : delivery.attempts()) {
             if (each.result() == wanted) {
                 each.partitions().stream()
-                        .filter(id -> stillLeads(content, each.node(), id))
+                        .filter(id -> stillLeads(scene, each.node(), id))
                         .map(id -> new Subject.OfReplica(id.topic(), id.partition(), each.node()))
                         .forEach(about::add);
             }
@@ -57,8 +57,8 @@ public final class UsualAnswer {
 
         boolean isStored = !waits && !getsNone;
         if (isStored
-                && wouldBeRefused(content, producer)
-                && !content.options().refersTo(Sign.ANSWER, about.getLast())) {
+                && wouldBeRefused(scene, producer)
+                && !scene.options().refersTo(Sign.ANSWER, about.getLast())) {
             return Optional.empty();
         }
         String text =
@@ -71,23 +71,23 @@ public final class UsualAnswer {
                         new SignMeaning(Sign.ANSWER, List.copyOf(about), null, ink),
                         text,
                         isStored ? say("OK") : text);
-        return Optional.of(content.marked(note))
+        return Optional.of(scene.marked(note))
                 .filter(it ->
-                        (waits || it.isNamed() || !content.isFocused())
-                                && !content.isOnItsWay(producer.name()));
+                        (waits || it.isNamed() || !scene.isFocused())
+                                && !scene.isOnItsWay(producer.name()));
     }
 
     /// Beside too few in-sync replicas an old "stored" would look like the answer of now.
-    private static boolean wouldBeRefused(StageContent content, ClientView producer) {
+    private static boolean wouldBeRefused(StageScene scene, ClientView producer) {
         return !"1".equals(producer.settings().get("acks"))
-                && content.partitions().stream()
+                && scene.partitions().stream()
                         .filter(each -> each.id().topic().equals(producer.topic()))
-                        .anyMatch(each -> new Replication(content, each).hasTooFew());
+                        .anyMatch(each -> new Replication(scene, each).hasTooFew());
     }
 
     /// The line goes to the leader, so it must not show the answer of another broker.
-    private static boolean stillLeads(StageContent content, int node, TopicPartition id) {
-        PartitionView partition = content.snapshot().partition(id.topic(), id.partition());
+    private static boolean stillLeads(StageScene scene, int node, TopicPartition id) {
+        PartitionView partition = scene.snapshot().partition(id.topic(), id.partition());
         return partition != null && partition.leader() == node;
     }
 }

@@ -1,6 +1,7 @@
 package dev.vitrine.picture.frames.grid;
 
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.picture.frames.parts.CardPart;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.Ink;
 import dev.vitrine.picture.signs.Note;
@@ -10,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.Map;
+import java.util.function.DoubleFunction;
 
 /// A group, or a consumer without one.
 ///
@@ -20,7 +22,7 @@ import java.util.Map;
 /// @param clients the names of its consumers
 /// @param rows for each partition that it reads
 /// @param spare its consumers without a partition, the most important first
-public record Readers(
+public record GridGroup(
         String name,
         List<String> titles,
         Ink ink,
@@ -29,13 +31,14 @@ public record Readers(
         boolean isSelected,
         List<Note> notes,
         List<String> clients,
-        Map<TopicPartition, Reading> rows,
+        Map<TopicPartition, Assignment> rows,
         List<Member> spare) {
 
     /// @param element of its card, at any place
     /// @param isHere whether it runs
     /// @param isNamed whether a text refers to it
     /// @param notes the most important first
+    /// @param parts of its card, by its width. One that has room replaces the note with its id
     /// @param button kills it while it runs, and else starts it; at any place; null for none
     public record Member(
             String name,
@@ -44,24 +47,15 @@ public record Readers(
             boolean isNamed,
             boolean isSelected,
             List<Note> notes,
+            DoubleFunction<List<CardPart>> parts,
             @Nullable DrawnElement button) {}
 
-    /// How far a partition is read.
+    /// What a group says in the row of a partition.
     ///
     /// @param owner null for nobody
-    /// @param lag below zero if it is unknown
-    /// @param committed null if it is not shown, like `waiting`
     /// @param unowned says that nobody reads it
-    /// @param notes what else is worth saying
-    /// @param besideLog those of the notes that a tall row does not have at its records
-    public record Reading(
-            @Nullable Member owner,
-            long lag,
-            @Nullable Note committed,
-            @Nullable Note waiting,
-            Note unowned,
-            List<Note> notes,
-            List<Note> besideLog) {}
+    /// @param notes its lag, and where it came from
+    public record Assignment(@Nullable Member owner, Note unowned, List<Note> notes) {}
 
     boolean reads(TopicView topic) {
         return topic.partitions().stream().anyMatch(each -> rows.containsKey(each.id()));

@@ -2,7 +2,6 @@ package dev.vitrine.picture.scene;
 
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.lesson.Action;
-import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
@@ -23,6 +22,7 @@ import dev.vitrine.projection.snapshot.Subject;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,10 +30,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// The nodes, partitions, clients and groups on the stage, in their order.
-public final class StageContent {
+/// The nodes, partitions, clients and groups on the stage, in their order. It is immutable, and the
+/// same in each frame.
+public final class StageScene {
     private final Snapshot snapshot;
     private final long nowMs;
     private final StageOptions options;
@@ -48,7 +50,7 @@ public final class StageContent {
     private final Set<Integer> lagging = new TreeSet<>();
     private final List<ClientView> left = new ArrayList<>();
     private final List<ClientView> right = new ArrayList<>();
-    private final ReadingGroups readingGroups;
+    private final ShownGroups shownGroups;
     private final @Nullable StepNeeds needs;
     private final Outlook outlook;
     private final boolean isFocused;
@@ -56,32 +58,25 @@ public final class StageContent {
     private final @Nullable TopicPartition opened;
     private final List<Pipeline> pipelines;
     private final Traces traces;
-    private ReaderRoom readerRoom = ReaderRoom.TIGHT;
-    private boolean isStill = true;
-    private long pulsingEndMs = Long.MAX_VALUE;
-    private boolean isExplored;
-    private boolean hasRoomForSigns;
-    private Lesson.Picture picture = Lesson.Picture.CARDS;
-    private boolean isNarrow;
-    private Set<Sign> implied = Set.of();
-    private boolean joinsBrokers;
+    private final Viewing viewing;
+    private final List<PartitionView> partitions;
 
     /// With everything that the snapshot has.
-    public StageContent(Snapshot snapshot, long nowMs, StageOptions options, List<Way> ways) {
-        this(snapshot, nowMs, options, null, null, ways);
+    public StageScene(Snapshot snapshot, long nowMs, StageOptions options, List<Way> ways) {
+        this(snapshot, nowMs, options, null, Viewing.STILL, ways);
     }
 
     /// @param needs of the step of a lesson; null to show everything
-    /// @param opened the only partition to show; null for all
     /// @param ways the records that are on their way in a lesson
-    public StageContent(
+    public StageScene(
             Snapshot snapshot,
             long nowMs,
             StageOptions options,
             @Nullable StepNeeds needs,
-            @Nullable TopicPartition opened,
+            Viewing viewing,
             List<Way> ways) {
-        this.opened = opened;
+        this.viewing = viewing;
+        this.opened = viewing.opened();
         this.needs = needs;
         this.outlook = needs == null ? Outlook.NONE : needs.outlook();
         this.isFocused = !options.references().isEmpty() || !outlook.references().isEmpty();
@@ -94,10 +89,9 @@ public final class StageContent {
         this.snapshot = snapshot;
         this.nowMs = nowMs;
         this.options = options;
-        this.hues = new Hues(snapshot, options.isLesson());
+
         this.traces = new Traces(snapshot, nowMs, !options.isLesson());
-        this.readingGroups =
-                new ReadingGroups(snapshot, references().toList(), outlook.consumers());
+        this.shownGroups = new ShownGroups(snapshot, references().toList(), outlook);
         this.brokers = snapshot.nodes().stream().filter(NodeView::broker).toList();
         this.controllers = ShownControllers.of(this);
         for (NodeView node : brokers) {
@@ -113,7 +107,7 @@ public final class StageContent {
                 options.isLesson()
                         ? Comparator.comparingInt(TopicView::ordinal)
                         : TopicView.USERS_FIRST);
-        for (TopicView topic : ordered) {
+        for (TopicView topic : RetryTopics.afterTheirSources(ordered, snapshot)) {
 
             if (leftOut.topics().contains(topic.name())) {
                 continue;
@@ -134,6 +128,8 @@ public final class StageContent {
                 }
             }
         }
+        this.partitions = topics.stream().flatMap(topic -> topic.partitions().stream()).toList();
+        this.hues = Hues.of(this, viewing.topicsInARow());
         this.pipelines = Pipeline.of(snapshot, options);
         for (ClientView client : clients()) {
             if (pipelines.stream().anyMatch(each -> each.writer().name().equals(client.name()))) {
@@ -145,6 +141,13 @@ public final class StageContent {
                 right.add(client);
             }
         }
+        // In the order of their topics, the wires of the producers do not cross.
+        left.sort(
+                Comparator.comparingInt(client ->
+                        IntStream.range(0, topics.size())
+                                .filter(i -> client.writes().contains(topics.get(i).name()))
+                                .findFirst()
+                                .orElse(Integer.MAX_VALUE)));
         findLagging();
     }
 
@@ -201,11 +204,6 @@ public final class StageContent {
         return has(options.references(), signs);
     }
 
-    /// Whether a sign is one of the step's [ImpliedSigns].
-    public boolean implies(Sign sign) {
-        return implied.contains(sign);
-    }
-
     /// Whether the step refers to a thing, or to a sign of it.
     public boolean names(Subject thing) {
         return options.references().stream().anyMatch(each -> each.subjects().contains(thing));
@@ -235,16 +233,13 @@ public final class StageContent {
 
     /// Whether the step names other groups of a partition, or names none and acts on others.
     public boolean isBesideThePoint(GroupView group, TopicPartition id) {
-        List<GroupView> all = readingGroups.shown(id);
+        List<GroupView> all = shownGroups.shown(id);
         Predicate<Subject> wanted =
                 needs == null || all.stream().anyMatch(each -> has(each, this::names))
                         ? this::names
                         : needs.now()::contains;
-        // A step about transactions compares what the groups get.
-        return isFocused
-                && !implies(Sign.ISOLATION)
-                && !has(group, wanted)
-                && all.stream().anyMatch(each -> has(each, wanted));
+
+        return isFocused && !has(group, wanted) && all.stream().anyMatch(each -> has(each, wanted));
     }
 
     /// Whether a text of the chapter refers to one of these signs.
@@ -271,11 +266,6 @@ public final class StageContent {
             }
         }
         return false;
-    }
-
-    /// Whether a setting is shown: the step speaks of it, or the stage is not focused.
-    public boolean wantsSetting(String name) {
-        return !isFocused || (needs != null && needs.texts().contains(name));
     }
 
     /// Whether a term is explained by the end of the chapter.
@@ -311,72 +301,15 @@ public final class StageContent {
         return opened;
     }
 
-    /// Whether the grid has only the leaders' logs, with room for the marks of their readers. The
-    /// followers give way where a chapter speaks of records or offsets, and never of a broker.
-    public boolean joinsBrokers() {
-        return joinsBrokers;
-    }
-
-    public boolean isGrid() {
-        return picture == Lesson.Picture.GRID;
-    }
-
-    public Lesson.Picture picture() {
-        return picture;
-    }
-
-    /// Whether requests have lanes between the clients and the brokers.
-    public boolean hasLanes() {
-        return picture == Lesson.Picture.CARDS && !isNarrow;
-    }
-
     /// Whether producers are above the brokers, and consumers below.
     public boolean isNarrow() {
-        return isNarrow;
+        return viewing.isNarrow();
     }
 
-    /// Only for `StageLayout`, before it draws.
-    public void setNarrow(boolean isNarrow) {
-        this.isNarrow = isNarrow;
-    }
-
-    /// Only for `StageLayout`, before it draws.
-    public void arrangeAsTopics() {
-        picture = Lesson.Picture.TOPICS;
-    }
-
-    /// Only for the picture of a Kafka Streams program, before it draws.
-    ///
-    /// @param shown the topic that the program reads, and then its own ones
-    public void arrangeAsStreams(List<String> shown) {
-        TopicView read = snapshot.topic(shown.getFirst());
-        hues.arrangeInARow(shown, read == null ? 1 : read.partitions().size());
-    }
-
-    /// Only for `StageLayout`, before it draws. The producers get the order of their topics, so
-    /// that their wires do not cross.
-    ///
-    /// @param namesRecords whether a text of the chapter refers to records
-    public void arrangeAsGrid(boolean namesRecords) {
-        joinsBrokers =
-                outlook.picture() == Lesson.Picture.AUTO
-                        && !outlook.needsBrokers()
-                        && (namesRecords || chapterNames(Sign.LAG, Sign.COMMITTED, Sign.POSITION))
-                        && brokers.size() > 1
-                        && up.size() == brokers.size();
-        picture = Lesson.Picture.GRID;
-        hues.arrangeAsGrid(this);
-        implied = ImpliedSigns.of(options);
-        if (implies(Sign.ISOLATION)) {
-            readingGroups.compareGroups();
-        }
-        left.sort(
-                Comparator.comparingInt(client ->
-                        client.writes().stream()
-                                .flatMap(topic -> Stream.ofNullable(snapshot.topic(topic)))
-                                .mapToInt(TopicView::ordinal)
-                                .min()
-                                .orElse(Integer.MAX_VALUE)));
+    /// The same with colours for topics that stand side by side.
+    public StageScene withTopicsInARow(List<String> shown) {
+        return new StageScene(
+                snapshot, nowMs, options, needs, viewing.withTopicsInARow(shown), ways);
     }
 
     /// Whether a producer is on the stage, or will be in this chapter.
@@ -433,6 +366,17 @@ public final class StageContent {
                 .reduce(next, Math::min);
     }
 
+    /// Whether a record is on its way to one of some consumers.
+    public boolean isOnItsWay(TopicPartition id, long offset, List<ClientView> consumers) {
+        return ways.stream()
+                .anyMatch(way ->
+                        isRead(way, id)
+                                && way.from() <= offset
+                                && offset < way.to()
+                                && consumers.stream()
+                                        .anyMatch(each -> each.name().equals(way.client())));
+    }
+
     /// Whether records or an answer travel between a client and a broker.
     public boolean isOnItsWay(String client) {
         return ways.stream().anyMatch(way -> way.client().equals(client));
@@ -442,57 +386,23 @@ public final class StageContent {
         return way.kind() == RecordFlow.Kind.READ && way.id().equals(id);
     }
 
-    public ReadingGroups readingGroups() {
-        return readingGroups;
-    }
-
-    public ReaderRoom readerRoom() {
-        return readerRoom;
-    }
-
-    /// Only for `StageLayout`, before it draws.
-    public void setReaderRoom(ReaderRoom readerRoom) {
-        this.readerRoom = readerRoom;
+    public ShownGroups shownGroups() {
+        return shownGroups;
     }
 
     /// Whether the picture must not depend on its time.
     public boolean isStill() {
-        return isStill;
-    }
-
-    /// Only for `StageLayout`, before it draws.
-    public void setStill(boolean isStill) {
-        this.isStill = isStill;
+        return viewing.isStill();
     }
 
     /// When the controls of the student's turn stop pulsing, in the pulse's time.
     public long pulsingEndMs() {
-        return pulsingEndMs;
-    }
-
-    /// Only for `StageLayout`, before it draws.
-    public void setPulsingEndMs(long frameMs) {
-        pulsingEndMs = frameMs;
+        return viewing.pulsingEndMs();
     }
 
     /// Whether a user explores this stage in the window. A film and a lesson are not explored.
     public boolean isExplored() {
-        return isExplored;
-    }
-
-    /// Only for `StageLayout`, before it draws.
-    public void setExplored(boolean isExplored) {
-        this.isExplored = isExplored;
-    }
-
-    /// Whether the signs of replication are drawn: in lessons, and otherwise where they have room.
-    public boolean showsSigns() {
-        return options.isLesson() || hasRoomForSigns;
-    }
-
-    /// Only for `StageLayout`, before it draws.
-    public void setRoomForSigns(boolean hasRoomForSigns) {
-        this.hasRoomForSigns = hasRoomForSigns;
+        return viewing.isExplored();
     }
 
     public StageOptions options() {
@@ -519,15 +429,7 @@ public final class StageContent {
 
     /// All partitions that have rows.
     public List<PartitionView> partitions() {
-        return topics.stream().flatMap(topic -> topic.partitions().stream()).toList();
-    }
-
-    /// Whether no row above it has records. What is true of all rows is said there.
-    public boolean isFirstWithRecords(TopicPartition id) {
-        return partitions().stream()
-                .filter(each -> each.logEnd() > 0)
-                .limit(1)
-                .anyMatch(each -> each.id().equals(id));
+        return partitions;
     }
 
     /// The number of partitions, with those that the chapter will add.
@@ -547,11 +449,11 @@ public final class StageContent {
 
     /// The partitions on a broker in the order of its rows.
     public List<PartitionView> rowsOn(int node) {
-        return rows.getOrDefault(node, List.of());
+        return Collections.unmodifiableList(rows.getOrDefault(node, List.of()));
     }
 
     public List<PartitionView> internalOn(int node) {
-        return internal.getOrDefault(node, List.of());
+        return Collections.unmodifiableList(internal.getOrDefault(node, List.of()));
     }
 
     public boolean hasInternal() {
@@ -560,11 +462,11 @@ public final class StageContent {
 
     /// Producers, admin clients and clients that have sent no such request yet.
     public List<ClientView> left() {
-        return left;
+        return Collections.unmodifiableList(left);
     }
 
     public List<Pipeline> pipelines() {
-        return pipelines;
+        return Collections.unmodifiableList(pipelines);
     }
 
     public List<GroupView> groups() {
@@ -573,7 +475,7 @@ public final class StageContent {
 
     /// Consumers without a group.
     public List<ClientView> right() {
-        return right;
+        return Collections.unmodifiableList(right);
     }
 
     public int hue(TopicPartition id) {
@@ -581,7 +483,7 @@ public final class StageContent {
     }
 
     public List<TopicView> topics() {
-        return topics;
+        return Collections.unmodifiableList(topics);
     }
 
     public boolean isUp(int node) {

@@ -16,7 +16,7 @@ import java.util.Objects;
 /// What one group has done with the records of a row.
 ///
 /// @param cells those of the log, without truncated ones
-public record Readings(Reader reader, List<Cell> cells) {
+public record ReadCells(GroupProgress progress, List<Cell> cells) {
     /// The exception of a program that cannot process a record.
     public static final String PROCESSING_EXCEPTION = "ProcessingException";
 
@@ -34,15 +34,15 @@ public record Readings(Reader reader, List<Cell> cells) {
 
     private boolean isWithheld(Cell cell) {
         return cell.part().isMarker()
-                || (reader.skipsAborted() && cell.part() == TransactionPart.ABORTED);
+                || (progress.skipsAborted() && cell.part() == TransactionPart.ABORTED);
     }
 
     /// The offset that it reads next, after markers and the aborted records that it does not get;
     /// -1 when unknown.
     public long next() {
-        long next = reader.next();
+        long next = progress.next();
         for (Cell cell : cells) {
-            next += cell.offset() == next && reader.hasOwner() && isWithheld(cell) ? 1 : 0;
+            next += cell.offset() == next && progress.hasOwner() && isWithheld(cell) ? 1 : 0;
         }
         return next;
     }
@@ -54,7 +54,7 @@ public record Readings(Reader reader, List<Cell> cells) {
         if (record == null || !gets(cell)) {
             return List.of();
         }
-        return reader.reads().stream()
+        return progress.reads().stream()
                 .filter(read ->
                         read.offset() == cell.offset()
                                 && (cell.isTombstone() || Objects.equals(read.id(), record.id())))
@@ -63,13 +63,13 @@ public record Readings(Reader reader, List<Cell> cells) {
 
     /// Whether the group went on after the record without reading it.
     public boolean hasSkipped(Cell cell) {
-        return cell.offset() < reader.passed() && isNeverRead(cell);
+        return cell.offset() < progress.passed() && isNeverRead(cell);
     }
 
     /// Whether the group has committed the record, and has not come to it.
     public boolean isOnlyCommitted(Cell cell) {
-        return cell.offset() >= reader.passed()
-                && cell.offset() < reader.committed()
+        return cell.offset() >= progress.passed()
+                && cell.offset() < progress.committed()
                 && isNeverRead(cell)
                 && !isDeadLetter(cell);
     }
@@ -77,9 +77,9 @@ public record Readings(Reader reader, List<Cell> cells) {
     /// Whether the group has copied the record to a dead-letter topic. A consumer does that before
     /// it commits the record, unless it commits first.
     public boolean isDeadLetter(Cell cell) {
-        return cell.offset() < reader.committed()
-                && !reader.commitsFirst()
-                && reader.clients().stream()
+        return cell.offset() < progress.committed()
+                && !progress.commitsFirst()
+                && progress.clients().stream()
                         .filter(client ->
                                 !new ShownConsumer(client.settings()).deadLetterTopic().isEmpty())
                         .anyMatch(client -> failsOn(client, cell));
@@ -90,8 +90,8 @@ public record Readings(Reader reader, List<Cell> cells) {
         return record != null
                 && record.id() != null
                 && gets(cell)
-                && cell.offset() >= reader.knownFrom()
-                && reader.reads().stream().noneMatch(read -> read.offset() == cell.offset());
+                && cell.offset() >= progress.knownFrom()
+                && progress.reads().stream().noneMatch(read -> read.offset() == cell.offset());
     }
 
     /// Whether more than one member has read records of the row.
@@ -120,9 +120,9 @@ public record Readings(Reader reader, List<Cell> cells) {
     /// The last time that a member restarted or took over, or that the group went back or skipped
     /// records.
     public @Nullable Break lastBreak() {
-        List<Read> reads = reader.reads();
+        List<Read> reads = progress.reads();
         for (int i = reads.size() - 1; i > 0; i--) {
-            Break step = new Break(reads.get(i - 1), reads.get(i), i == reader.restart());
+            Break step = new Break(reads.get(i - 1), reads.get(i), i == progress.restart());
             if (step.isRestart() || step.goesBack() || step.changesMember() || skips(step)) {
                 return step;
             }
@@ -150,7 +150,7 @@ public record Readings(Reader reader, List<Cell> cells) {
     private boolean cannotProcess(String consumer, @Nullable RecordRow record) {
         String value = record == null ? null : record.value();
         return value != null
-                && reader.clients().stream()
+                && progress.clients().stream()
                         .filter(client -> client.name().equals(consumer))
                         .anyMatch(client -> new ShownConsumer(client.settings()).failsOn(value));
     }
@@ -176,9 +176,9 @@ public record Readings(Reader reader, List<Cell> cells) {
                         || cells.stream()
                                 .anyMatch(cell -> cell.offset() <= step.before().offset() + 1);
         return isKnown
-                && reader.committed() >= step.after().offset()
+                && progress.committed() >= step.after().offset()
                 && !passesDeleted(step)
-                && (!skips(step) || reader.commitsFirst());
+                && (!skips(step) || progress.commitsFirst());
     }
 
     private boolean skips(Break step) {

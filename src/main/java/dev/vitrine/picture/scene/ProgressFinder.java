@@ -20,10 +20,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Finds out how far a group has read a partition.
-public record GroupReaders(StageContent content, RecordContents contents) {
-    public Reader of(GroupView group, TopicPartition id) {
+public record ProgressFinder(StageScene scene, RecordContents contents) {
+    public GroupProgress of(GroupView group, TopicPartition id) {
         List<ClientView> clients =
-                content.snapshot().clients().stream()
+                scene.snapshot().clients().stream()
                         .filter(client -> client.group().equals(group.name()))
                         .toList();
         Lag lag = lag(group, id);
@@ -32,35 +32,39 @@ public record GroupReaders(StageContent content, RecordContents contents) {
         // The ledger knows only the consumers of this process. Another one may have left long ago.
         boolean isKnown =
                 clients.stream().allMatch(ClientView::inApp)
-                        && content.snapshot().topicUses().stream()
+                        && scene.snapshot().topicUses().stream()
                                 .noneMatch(use -> !use.inApp() && use.group().equals(group.name()));
         List<Read> reads = new ArrayList<>();
         long passed = 0;
         long knownFrom = isKnown && !clients.isEmpty() ? 0 : Long.MAX_VALUE;
         if (position != null) {
             passed = firstToCome(id, position, position.next());
+            if (!scene.options().isLesson()) {
+                // A commit can come before the report, and would seem to pass unread records.
+                passed = Math.max(passed, Math.min(committed, position.next()));
+            }
             knownFrom = isKnown ? position.knownFrom() : Long.MAX_VALUE;
             reads.addAll(position.reads());
             passed = hasJumped(id, position, committed) ? committed : passed;
-            // In a lesson the last ones are still on their way to the consumer.
+            // The last ones may be still on their way to the consumer.
             for (long end = position.next(); !reads.isEmpty(); end = reads.removeLast().offset()) {
                 if (reads.getLast().offset() < passed || reads.getLast().offset() >= end) {
                     break;
                 }
             }
-        } else if (!Reader.has(
+        } else if (!GroupProgress.has(
                 clients, ChangeableSetting.COMMIT, Commit.BEFORE_PROCESSING.text())) {
             // It began at the end of the log.
             passed = committed;
         }
-        return new Reader(
+        return new GroupProgress(
                 group,
                 lag == null ? Lag.UNKNOWN : next(group, lag),
                 committed,
                 (lag != null && owner(group, lag) != null)
                         || clients.stream()
                                 .anyMatch(each ->
-                                        content.snapshot().chosenBy(each.name()).contains(id)),
+                                        scene.snapshot().chosenBy(each.name()).contains(id)),
                 clients,
                 reads,
                 position == null ? -1 : restart(id, position),
@@ -70,7 +74,7 @@ public record GroupReaders(StageContent content, RecordContents contents) {
     }
 
     private int restart(TopicPartition id, GroupPosition position) {
-        ClientView last = content.snapshot().client(position.consumer());
+        ClientView last = scene.snapshot().client(position.consumer());
         long before = last == null ? 0 : last.run().recordsBefore();
         if (before == 0) {
             return -1;
@@ -91,9 +95,9 @@ public record GroupReaders(StageContent content, RecordContents contents) {
     /// The first record that has not arrived at the consumer in the picture; otherwise `next`. The
     /// ledger knows a read before the consumer reports it, and only the report starts its way.
     private long firstToCome(TopicPartition id, GroupPosition position, long next) {
-        long first = content.firstOnTheWay(id, position.consumer(), next);
-        ClientView consumer = content.snapshot().client(position.consumer());
-        boolean travels = content.options().isLesson() && !content.isStill();
+        long first = scene.firstOnTheWay(id, position.consumer(), next);
+        ClientView consumer = scene.snapshot().client(position.consumer());
+        boolean travels = !scene.isStill();
         if (!travels || consumer == null || !consumer.inApp()) {
             return first;
         }
@@ -108,7 +112,7 @@ public record GroupReaders(StageContent content, RecordContents contents) {
 
     /// Whether a group has jumped over deleted records, and has read nothing since.
     private boolean hasJumped(TopicPartition id, GroupPosition position, long committed) {
-        PartitionView view = content.snapshot().partition(id.topic(), id.partition());
+        PartitionView view = scene.snapshot().partition(id.topic(), id.partition());
         ReplicaView log = view == null ? null : view.log(view.leader());
         return log != null
                 && position.next() < log.logStartOffset()
@@ -129,8 +133,7 @@ public record GroupReaders(StageContent content, RecordContents contents) {
         }
         GroupPosition position = contents.position(group.name(), lag.id());
         if (position != null && position.consumer().equals(owner.name())) {
-            PartitionView view =
-                    content.snapshot().partition(lag.id().topic(), lag.id().partition());
+            PartitionView view = scene.snapshot().partition(lag.id().topic(), lag.id().partition());
             ReplicaView log = view == null ? null : view.log(view.leader());
             if (hasJumped(lag.id(), position, lag.committed())
                     || position.endsLate(lag.committed())) {
@@ -139,14 +142,8 @@ public record GroupReaders(StageContent content, RecordContents contents) {
             long next = log == null ? position.next() : log.afterMarkers(position.next());
             return firstToCome(lag.id(), position, next);
         }
-        // A program fetches ahead of its work, so its fetches count only without a commit.
-        return owner.inApp()
-                ? lag.committed()
-                : lag.committed() >= 0
-                        ? -1
-                        : content.snapshot()
-                                .usage()
-                                .position(group.name(), lag.id(), content.snapshot().atMs());
+        // A program from outside fetches ahead of its work.
+        return owner.inApp() ? lag.committed() : -1;
     }
 
     private @Nullable ClientView owner(GroupView group, Lag lag) {
@@ -155,7 +152,7 @@ public record GroupReaders(StageContent content, RecordContents contents) {
         }
         for (MemberView member : group.members()) {
             if (member.memberId().equals(lag.memberId())) {
-                return content.snapshot().clients().stream()
+                return scene.snapshot().clients().stream()
                         .filter(client -> client.name().equals(Membership.clientOf(group, member)))
                         .filter(ClientView::isHere)
                         .findFirst()

@@ -3,14 +3,14 @@ package dev.vitrine.picture.scene;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.picture.logs.MarkNames;
-import dev.vitrine.projection.snapshot.Snapshot.GroupView;
+import dev.vitrine.picture.signs.LogLines;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 
 /// How much height the signs of the readers get above and below a row of named cells. The stage
 /// takes the first one that leaves the cells high enough.
-public enum ReaderRoom {
+public enum MarkRoom {
     /// Like [#FLAGS], with a spare line for the words that do not fit into the line of their group.
-    ROOMY(24, 22, 18, ReaderRoom.CELL_MAX),
+    ROOMY(24, 22, 18, MarkRoom.CELL_MAX),
     /// A line for flags above the cells, and a line for each group below them.
     FLAGS(21, 19, 0, 22),
     /// Only a low line for each group.
@@ -27,7 +27,7 @@ public enum ReaderRoom {
     private final double spare;
     private final double cellMin;
 
-    ReaderRoom(double flags, double line, double spare, double cellMin) {
+    MarkRoom(double flags, double line, double spare, double cellMin) {
         this.flags = flags;
         this.line = line;
         this.spare = spare;
@@ -39,41 +39,44 @@ public enum ReaderRoom {
         return cellMin;
     }
 
-    /// The height of a group's line.
-    public double line() {
-        return line;
+    public LogLines of(StageScene scene) {
+        boolean hasEpochs =
+                scene.willColourEpochs()
+                        && scene.partitions().stream().anyMatch(each -> each.replicas().size() > 1);
+        return new LogLines(
+                above(scene),
+                LogLines.OFFSETS,
+                hasEpochs ? MarkNames.LINE : 0,
+                scene.chapterNames(Sign.TIMES) ? LogLines.TIMES : 0,
+                line,
+                lines(scene),
+                isRead(scene) ? spare : 0,
+                linesOfShareGroup(),
+                false);
     }
 
     /// The height above the cells.
-    public double above(StageContent content) {
+    public double above(StageScene scene) {
         return flags > 0
-                        && content.willExplain(Term.COMMITTED_OFFSET)
-                        && hasFlags(content)
-                        && isRead(content)
+                        && scene.willExplain(Term.COMMITTED_OFFSET)
+                        && hasFlags(scene)
+                        && isRead(scene)
                 ? flags
                 : 0;
     }
 
-    /// The height of the spare line.
-    public double spare(StageContent content) {
-        return spare > 0 && isRead(content) ? spare : 0;
-    }
-
-    /// The height below the offsets and epochs.
-    public double below(StageContent content) {
-        return lines(content) * line + spare(content);
-    }
-
     /// The lines of the groups, and one for the last stable offset. There is always one, for the
     /// words at aborted records and duplicates.
-    public int lines(StageContent content) {
+    public int lines(StageScene scene) {
         int lines = 1;
-        for (PartitionView partition : content.partitions()) {
+        for (PartitionView partition : scene.partitions()) {
             boolean hasStable =
-                    content.willExplain(Term.LAST_STABLE_OFFSET)
-                            && (content.chapterNames(Sign.LAST_STABLE_OFFSET)
-                                    || (!content.isFocused()
-                                            && Reader.isHeldBack(
+                    scene.willExplain(Term.LAST_STABLE_OFFSET)
+                            && (scene.chapterNames(Sign.LAST_STABLE_OFFSET)
+                                    || (!scene.isFocused()
+                                            && (scene.options().isLesson()
+                                                    || scene.partitions().size() == 1)
+                                            && GroupProgress.isHeldBack(
                                                     partition.log(partition.leader()))));
             lines =
                     Math.max(
@@ -81,28 +84,24 @@ public enum ReaderRoom {
                             (hasStable ? 1 : 0)
                                     + Math.max(
                                             1,
-                                            content.readingGroups()
+                                            scene.shownGroups()
                                                     .lines(partition.id(), linesOfShareGroup())));
         }
-        return lines + (hasAclLine(content) ? 1 : 0);
+        return lines + (hasAclLine(scene) ? 1 : 0);
     }
 
     private int linesOfShareGroup() {
         return this == ROOMY ? SHARE_LINES : 1;
     }
 
-    public int linesOf(GroupView group) {
-        return group.isShared() ? linesOfShareGroup() : 1;
-    }
-
-    private static boolean isRead(StageContent content) {
-        return content.partitions().stream()
-                .anyMatch(each -> content.readingGroups().lines(each.id(), 1) > 0);
+    private static boolean isRead(StageScene scene) {
+        return scene.partitions().stream()
+                .anyMatch(each -> scene.shownGroups().lines(each.id(), 1) > 0);
     }
 
     /// Whether the chapter is about something that the committed offset explains.
-    public static boolean hasFlags(StageContent content) {
-        return content.chapterWants(
+    public static boolean hasFlags(StageScene scene) {
+        return scene.chapterWants(
                 Sign.COMMITTED,
                 Sign.LAG,
                 Sign.UNREAD,
@@ -117,8 +116,8 @@ public enum ReaderRoom {
     }
 
     /// Whether the rows have a line for the ACLs of their topics.
-    public static boolean hasAclLine(StageContent content) {
-        return (content.outlook().hasRights() || !content.snapshot().rights().acls().isEmpty())
-                && content.willExplain(Term.ACL);
+    public static boolean hasAclLine(StageScene scene) {
+        return (scene.outlook().hasRights() || !scene.snapshot().rights().acls().isEmpty())
+                && scene.willExplain(Term.ACL);
     }
 }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A group on a partition.
+/// How far a group has come in a partition.
 ///
 /// @param next the offset that it reads next; -1 when unknown
 /// @param committed -1 for none
@@ -29,7 +29,7 @@ import java.util.List;
 /// @param passed it has read or skipped the records before this offset
 /// @param knownFrom from this offset on a record without a read was never read
 /// @param colour for its marks
-public record Reader(
+public record GroupProgress(
         GroupView group,
         long next,
         long committed,

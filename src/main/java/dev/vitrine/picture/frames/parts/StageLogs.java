@@ -1,4 +1,4 @@
-package dev.vitrine.picture.signs.marks;
+package dev.vitrine.picture.frames.parts;
 
 import static dev.vitrine.text.Texts.say;
 
@@ -6,6 +6,7 @@ import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.picture.frames.geometry.LogScroll;
 import dev.vitrine.picture.frames.geometry.RecordMeasures;
+import dev.vitrine.picture.logs.CellOptions;
 import dev.vitrine.picture.logs.DeletedPlaces;
 import dev.vitrine.picture.logs.Detail;
 import dev.vitrine.picture.logs.EmptyPlaces;
@@ -21,12 +22,12 @@ import dev.vitrine.picture.logs.ReplicaRole;
 import dev.vitrine.picture.logs.SegmentBoxes;
 import dev.vitrine.picture.logs.Signs;
 import dev.vitrine.picture.logs.Truncation;
+import dev.vitrine.picture.scene.GroupProgress;
 import dev.vitrine.picture.scene.NamedElements;
-import dev.vitrine.picture.scene.Reader;
 import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.picture.scene.Replication;
-import dev.vitrine.picture.scene.StageContent;
 import dev.vitrine.picture.scene.StageOptions;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.Ink;
@@ -36,6 +37,7 @@ import dev.vitrine.picture.shapes.RecordHighlight;
 import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.shapes.TextStyle;
 import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.picture.signs.LogLines;
 import dev.vitrine.projection.snapshot.Snapshot.Ghost;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
@@ -49,14 +51,14 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Puts a replica's log on a broker's card, at any zoom level: it chooses the offsets, and what the
+/// Puts a replica's log on the stage, at any zoom level: it chooses the offsets, and what the
 /// lesson has explained, and leaves the look to [LogDrawing].
 ///
 /// @param wanted records that the user asked to see
 public record StageLogs(
         DrawingBuilder drawing,
         Palette palette,
-        StageContent content,
+        StageScene scene,
         RecordContents contents,
         RecordHighlight wanted) {
     /// The columns that stay free before named cells, for the number of older records.
@@ -91,11 +93,11 @@ public record StageLogs(
         long first = RecordMeasures.first(partition, room.columns);
         boolean showsAll =
                 isNamed
-                        && Truncation.reach(partition, content.nowMs(), room.hasLinesBelow) - first
+                        && Truncation.reach(partition, scene.nowMs(), room.hasLinesBelow) - first
                                 <= room.columns;
         int free = isNamed && !showsAll ? Math.min(NOTE_COLUMNS, room.columns - 1) : 0;
         LogScroll scroll = new LogScroll(partition, room.columns - free);
-        first = showsAll ? first : scroll.first(content.nowMs());
+        first = showsAll ? first : scroll.first(scene.nowMs());
         long faded = isNamed ? 0 : OffsetWindow.FADED_COLUMNS;
         long behind = LogScroll.end(partition) - log.logEndOffset();
         boolean isLeftBehind =
@@ -124,25 +126,25 @@ public record StageLogs(
         if (isNamed) {
             new DeletedPlaces(row, track).draw(reasonForDeletion(partition));
             new OutOfDateWords(row, track).draw();
-            if (!content.options().isLesson()
+            if (!scene.options().isLesson()
                     && LogScroll.end(partition) == 0
                     && row.truncations().isEmpty()) {
                 var _ = labels.note(say("no records"), TextStyle.BODY, Ink.MUTED);
             }
             if (room.hasLinesBelow) {
                 labelNamedCells(labels, room.box);
-                offsetsSign(drawn);
+                offsetsSign(drawn, LogLines.TO_OFFSETS);
             }
-            new LogElements(drawn).add(content.isExplored());
+            new LogElements(drawn).add(scene.isExplored());
         } else {
             labelSmallCells(labels);
-            if (content.isExplored() && window.detail() == Detail.SQUARE) {
+            if (scene.isExplored() && window.detail() == Detail.SQUARE) {
                 new LogElements(drawn).addLinks();
             }
         }
         if (isLeftBehind
-                && (!content.showsSigns()
-                        || new Replication(content, partition).missing(log).size() == 0)) {
+                && (!(scene.options().isLesson() || isNamed)
+                        || new Replication(scene, partition).missing(log).size() == 0)) {
             behind(labels, drawn, behind);
         }
         if (window.detail() == Detail.SQUARE
@@ -156,21 +158,87 @@ public record StageLogs(
         return drawn;
     }
 
+    /// Draws a log in a window that the caller has chosen. Only the leader has the lines of its
+    /// marks, and its offsets.
+    ///
+    /// @param segments the top and the bottom of the segments' boxes; null for none
+    public LogDrawing drawBriefly(
+            NodeView node,
+            PartitionView partition,
+            ReplicaView log,
+            LogTrack track,
+            LogLines lines,
+            @Nullable Box segments,
+            CellOptions options) {
+        LogRow row = briefRow(node, partition, log, track.window());
+        LogDrawing drawn = new LogDrawing(row, track);
+        if (segments != null) {
+            segments(partition, drawn, segments).draw();
+        }
+        drawn.draw(wanted, options);
+        if (track.window().detail() == Detail.NAMED) {
+            if (options.tab() == 0) {
+                new DeletedPlaces(row, track).draw(reasonForDeletion(partition));
+            }
+            new OutOfDateWords(row, track).draw();
+        }
+        if (partition.leader() == node.id()) {
+            if (lines.offsets() > 0) {
+                labelNamedCells(new LogLabels(row, track), track.box());
+            }
+            offsetsSign(
+                    drawn, lines.offsets() > 0 ? LogLines.TO_OFFSETS : -track.box().height() / 2);
+        }
+        if (track.window().cellWidth() >= NamedElements.SIDE_MIN) {
+            new LogElements(drawn).addCells(scene.isExplored());
+        }
+        return drawn;
+    }
+
+    /// A follower learns the high watermark a moment later, which is no news beside other
+    /// partitions.
+    public LogRow briefRow(
+            NodeView node, PartitionView partition, ReplicaView log, OffsetWindow window) {
+        LogRow row = row(node, partition, log, window, false);
+        List<LogMark> marks =
+                row.marks().stream()
+                        .filter(mark ->
+                                row.role() == ReplicaRole.LEADER
+                                        && (mark != LogMark.HIGH_WATERMARK
+                                                || !scene.options().isLesson()
+                                                || scene.chapterNames(Sign.HIGH_WATERMARK)))
+                        .toList();
+        boolean follows =
+                row.role() == ReplicaRole.IN_SYNC && scene.options().explains(Term.REPLICA);
+        return new LogRow(
+                log,
+                row.role(),
+                follows ? partition.highWatermark() : row.committedTo(),
+                LogRow.NEVER,
+                scene.chapterNames(Sign.EPOCH_RECORDS) ? row.hue() : scene.hue(log.id()),
+                row.truncations(),
+                marks,
+                row.records(),
+                row.isCompacted());
+    }
+
+    private SegmentBoxes segments(PartitionView partition, LogDrawing drawn, Box boxes) {
+        boolean isCompacted =
+                isCompacted(scene, partition) && scene.options().explains(Term.COMPACTION);
+        return new SegmentBoxes(drawn.row(), drawn.track(), boxes.y(), boxes.bottom(), isCompacted);
+    }
+
     /// Draws the segments, and the empty places where no words follow the last record.
     private void belowNamedCells(PartitionView partition, LogDrawing drawn, @Nullable Box boxes) {
         long to = drawn.track().window().to();
         if (boxes != null) {
-            boolean isCompacted =
-                    isCompacted(content, partition) && content.options().explains(Term.COMPACTION);
-            SegmentBoxes segments =
-                    new SegmentBoxes(
-                            drawn.row(), drawn.track(), boxes.y(), boxes.bottom(), isCompacted);
+            SegmentBoxes segments = segments(partition, drawn, boxes);
             segments.draw();
             to = segments.end();
         }
         boolean isAlone = partition.logs().size() == 1 && drawn.row().marks().isEmpty();
         // In free play, the legend gives a dotted cell another meaning.
-        if (content.options().isLesson()
+        if (scene.options().isLesson()
                 && drawn.row().truncations().isEmpty()
                 && (isAlone || LogScroll.end(partition) == 0)) {
             new EmptyPlaces(drawn.row(), drawn.track()).draw(to);
@@ -179,8 +247,8 @@ public record StageLogs(
 
     /// Why a lesson's log has deleted records; empty if that is not explained, or not certain.
     private String reasonForDeletion(PartitionView partition) {
-        StageOptions options = content.options();
-        TopicView topic = content.snapshot().topic(partition.id().topic());
+        StageOptions options = scene.options();
+        TopicView topic = scene.snapshot().topic(partition.id().topic());
         if (topic == null || !options.isLesson()) {
             return "";
         }
@@ -194,13 +262,13 @@ public record StageLogs(
     private String byRetention(PartitionView partition) {
         ReplicaView log = partition.log(partition.leader());
         boolean isEmpty = log != null && log.logStartOffset() == log.logEndOffset();
-        return isEmpty && content.options().explains(Term.SEGMENT)
+        return isEmpty && scene.options().explains(Term.SEGMENT)
                 ? say("every segment, even the active one")
                 : say("the oldest, by retention");
     }
 
-    public static boolean isCompacted(StageContent content, PartitionView partition) {
-        return content.topics().stream()
+    public static boolean isCompacted(StageScene scene, PartitionView partition) {
+        return scene.topics().stream()
                 .filter(topic -> topic.name().equals(partition.id().topic()))
                 .anyMatch(topic ->
                         topic.configs().getOrDefault("cleanup.policy", "").contains("compact"));
@@ -215,7 +283,8 @@ public record StageLogs(
         // Only a record says to which transaction it belongs.
         boolean needsRecords =
                 window.detail() == Detail.NAMED
-                        || (window.detail() == Detail.SQUARE && !log.transactions().isEmpty());
+                        || (window.detail() == Detail.SQUARE
+                                && (scene.options().isLesson() || !log.transactions().isEmpty()));
         if (needsRecords) {
             contents.want(partition, log, node.isUp(), window.from(), window.to());
         }
@@ -223,45 +292,45 @@ public record StageLogs(
         if (showsHighWatermark(node)) {
             marks.add(LogMark.HIGH_WATERMARK);
         }
-        if (node.isUp() && needsRecords && Reader.isHeldBack(log)) {
+        if (node.isUp() && needsRecords && GroupProgress.isHeldBack(log)) {
             marks.add(LogMark.LAST_STABLE_OFFSET);
         }
         boolean byEpoch =
                 window.detail() == Detail.NAMED
-                        && content.coloursEpochs()
+                        && scene.coloursEpochs()
                         && partition.replicas().size() > 1;
         return new LogRow(
                 log,
                 ReplicaRole.of(node, partition),
-                committedTo(content, node, partition, log, window),
+                committedTo(scene, node, partition, log, window),
                 LogRow.NEVER,
-                byEpoch ? LogRow.BY_EPOCH : content.hue(partition.id()),
+                byEpoch ? LogRow.BY_EPOCH : scene.hue(partition.id()),
                 truncation(partition, log, window, hasLinesBelow),
                 marks,
                 needsRecords ? contents : null,
-                isCompacted(content, partition));
+                isCompacted(scene, partition));
     }
 
     /// The high watermark of a stopped broker is out of date, so the leader's log decides.
     public static long committedTo(
-            StageContent content,
+            StageScene scene,
             NodeView node,
             PartitionView partition,
             ReplicaView log,
             OffsetWindow window) {
-        if (!content.options().explains(Term.REPLICA)) {
+        if (!scene.options().explains(Term.REPLICA)) {
             return LogRow.NEVER;
         }
         if (node.isUp()) {
             return log.highWatermark();
         }
         return window.detail() == Detail.NAMED
-                ? new Replication(content, partition).notCopiedFrom(log)
+                ? new Replication(scene, partition).notCopiedFrom(log)
                 : LogRow.NEVER;
     }
 
     private boolean showsHighWatermark(NodeView node) {
-        return node.isUp() && content.options().explains(Term.HIGH_WATERMARK);
+        return node.isUp() && scene.options().explains(Term.HIGH_WATERMARK);
     }
 
     /// A row has room for one: that with the lost records that the user asked to see, or else the
@@ -274,7 +343,7 @@ public record StageLogs(
                 return List.of(Truncation.afterTheEnd(ghost, log));
             }
         }
-        Truncation newest = Truncation.newest(partition, log, content.nowMs());
+        Truncation newest = Truncation.newest(partition, log, scene.nowMs());
         if (newest == null) {
             return List.of();
         }
@@ -289,23 +358,25 @@ public record StageLogs(
     }
 
     private void labelNamedCells(LogLabels labels, Box cells) {
-        double top = cells.bottom() + RecordMeasures.READ;
-        if (content.options().explains(Term.OFFSET)) {
-            labels.offsets(top + RecordMeasures.OFFSETS / 2);
+
+        if (scene.options().explains(Term.OFFSET)) {
+            labels.offsets(cells.bottom() + LogLines.TO_OFFSETS);
         }
     }
 
     /// The numbers below the cells are an element only while a text refers to them.
-    private void offsetsSign(LogDrawing drawn) {
+    ///
+    /// @param below from the lower edge of the cells to the middle of the numbers
+    private void offsetsSign(LogDrawing drawn, double below) {
         ReplicaView log = drawn.row().log();
         Subject replica = new Subject.OfReplica(log.id().topic(), log.id().partition(), log.node());
         SignMeaning meaning = SignMeaning.of(Sign.OFFSETS, Ink.ACCENT, replica);
         OffsetWindow window = drawn.track().window();
         long end = Math.min(window.to(), log.logEndOffset());
-        StageOptions options = content.options();
+        StageOptions options = scene.options();
         if (end > window.from() && options.explains(Term.OFFSET) && options.refersTo(meaning)) {
             Box cells = drawn.track().cell(window.from()).union(drawn.track().cell(end - 1));
-            double centreY = cells.bottom() + RecordMeasures.READ + RecordMeasures.OFFSETS / 2;
+            double centreY = cells.bottom() + below;
             double side = NamedElements.SIDE_MIN;
             Box box = new Box(cells.x(), centreY - side / 2, cells.width(), side);
             drawing.sign(drawn.row().id("offsets"), "", box, meaning);
@@ -313,10 +384,10 @@ public record StageLogs(
     }
 
     private void labelSmallCells(LogLabels labels) {
-        if (content.options().explains(Term.LEADER_EPOCH)) {
+        if (scene.options().explains(Term.LEADER_EPOCH)) {
             labels.epochStarts();
         }
-        if (!content.options().isLesson()) {
+        if (!scene.options().isLesson()) {
             labels.highWatermark();
         }
         labels.dropped();

@@ -1,4 +1,4 @@
-package dev.vitrine.picture.frames;
+package dev.vitrine.picture.frames.grid;
 
 import static dev.vitrine.text.Texts.say;
 
@@ -11,30 +11,21 @@ import dev.vitrine.picture.frames.clients.GroupHead;
 import dev.vitrine.picture.frames.clients.HeldRecords;
 import dev.vitrine.picture.frames.clients.QuotaNotes;
 import dev.vitrine.picture.frames.clients.StaleBadge;
-import dev.vitrine.picture.frames.grid.Readers.Member;
+import dev.vitrine.picture.frames.grid.GridGroup.Member;
 import dev.vitrine.picture.frames.parts.ClientDetail;
-import dev.vitrine.picture.frames.parts.Countdown;
-import dev.vitrine.picture.frames.parts.Countdowns;
 import dev.vitrine.picture.frames.parts.StageButton;
 import dev.vitrine.picture.scene.ClientColours;
 import dev.vitrine.picture.scene.Highlight;
-import dev.vitrine.picture.scene.Pipeline;
-import dev.vitrine.picture.scene.Readings;
-import dev.vitrine.picture.scene.ReceivedRecords;
 import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.picture.scene.StageClient;
-import dev.vitrine.picture.scene.StageContent;
-import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.Ink;
 import dev.vitrine.picture.shapes.SignMeaning;
-import dev.vitrine.picture.shapes.TextMeasure;
 import dev.vitrine.picture.signs.Note;
 import dev.vitrine.picture.signs.Note.Look;
 import dev.vitrine.picture.signs.rules.SignRules;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
-import dev.vitrine.projection.snapshot.Snapshot.Consumed;
-import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.workload.ConsumerPlan;
 
@@ -42,26 +33,24 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Says what the card of a consumer in the grid has.
-record GridMembers(
-        StageContent content,
-        RecordContents contents,
-        Highlight highlight,
-        SignRules rules,
-        TextMeasure measure) {
+record GridMembers(StageScene scene, Highlight highlight, ClientSummary summary) {
 
     /// A card of more members only counts them.
     private static final int NAMED_MAX = 3;
 
     Member of(StageClient client) {
         ClientView view = client.view();
-        List<Note> own = new ArrayList<>(view == null ? List.of() : rules.ofClient(view));
+        RecordContents contents = summary.contents();
+        List<Note> own =
+                new ArrayList<>(
+                        view == null
+                                ? List.of()
+                                : new SignRules(scene, contents).ofClientAndRequests(view));
         List<Subject> about = new ArrayList<>(List.of(new Subject.OfClient(client.name())));
-        ClientState state = ClientState.of(client, content, contents);
+        ClientState state = ClientState.of(client, scene, contents);
         if (state == null
                 && client.member() != null
                 && client.member().assignment().isEmpty()
@@ -71,109 +60,53 @@ record GridMembers(
             state = ClientState.IDLE;
         }
         if (state != null) {
-            Note note = content.marked(state.note(client.name()));
+            Note note = scene.marked(state.note(client.name()));
             if (note.isNamed() || (state != ClientState.WORKING && state != ClientState.BUSY)) {
                 own.addFirst(note);
             }
         }
-        new Countdowns(content)
-                .of(client)
-                .map(Countdown::note)
-                .filter(it ->
-                        it.isNamed() || !content.isFocused() || content.implies(Sign.COUNTDOWN))
-                .ifPresent(own::add);
-        if (view != null && Readings.PROCESSING_EXCEPTION.equals(view.exception())) {
-            Stream.of(
-                            content.note(
-                                    "failure-" + client.name(),
-                                    Look.STRONG,
-                                    SignMeaning.of(Sign.FAILURE, Ink.DANGER_TEXT, about.getFirst()),
-                                    say("could not process a record"),
-                                    say("failed")))
-                    .filter(Note::isNamed)
-                    .forEach(failure -> {
-                        own.removeIf(
-                                other -> other.meaning().sign() == Sign.STATE && !other.isNamed());
-                        own.add(failure);
-                    });
-        }
-        new ClientSummary(
-                        new DrawingBuilder(measure),
-                        content,
-                        ReceivedRecords.NONE,
-                        contents,
-                        List.of())
-                .namedNotes(client).stream()
-                        .filter(note ->
-                                own.stream()
-                                        .noneMatch(other ->
-                                                other.meaning().sign() == note.meaning().sign()))
-                        .toList()
-                        .forEach(own::add);
-        new HeldRecords(content, contents, client).note().ifPresent(own::add);
-        GroupView group = client.group();
-        if (group != null
-                && client.member() != null
-                && group.past().resets().refused() > 0
-                && content.options()
-                        .refersTo(Sign.RESET_REFUSED, new Subject.OfGroup(group.name()))) {
-            own.add(
-                    Note.of(
-                            "blocks-reset-" + client.name(),
-                            Look.PILL,
-                            SignMeaning.of(Sign.RESET_REFUSED, Ink.DANGER_TEXT, about.getFirst()),
-                            say("still a member")));
-        }
+        own.addAll(summary.notes(client));
+        new HeldRecords(scene, contents, client).note().ifPresent(own::add);
         Ink ink = ClientColours.ink(client);
-        for (Pipeline pipeline : content.pipelines()) {
-            if (pipeline.reader().name().equals(client.name())) {
-                ClientView writer = pipeline.writer();
-                about.add(new Subject.OfClient(writer.name()));
-                SignMeaning meaning = SignMeaning.of(Sign.NOTE, Ink.MUTED, about.getLast());
-                own.add(
-                        content.note(
-                                "writes-" + writer.name(),
-                                Look.QUIET,
-                                meaning,
-                                say("writes to %s", writer.topic())));
-            }
-        }
-        if (content.options().showsInternals()) {
+        scene.pipelines().stream()
+                .filter(each -> each.reader().name().equals(client.name()))
+                .forEach(each -> about.add(new Subject.OfClient(each.writer().name())));
+        if (scene.options().showsInternals()) {
             own.addAll(internals(client));
         }
-        if (content.options().showsInternals() || isSubjectOfResult(client)) {
-            hasRead(client, state).ifPresent(own::add);
-        }
+        own.addAll(received(client, state));
         String tip = say("client id %s", client.name());
         return new Member(
-                content.nameOf(client.name()),
-                ClientCard.element(client, content.options(), tip, GridReaders.NOWHERE)
+                scene.nameOf(client.name()),
+                ClientCard.element(client, scene.options(), tip, GridGroups.NOWHERE)
                         .with(new SignMeaning(null, about, null, ink)),
                 client.isHere(),
-                content.names(about.getFirst()),
-                client.isLit(highlight) && !content.options().isLesson(),
+                scene.names(about.getFirst()),
+                client.isLit(highlight) && !scene.options().isLesson(),
                 own,
+                width ->
+                        scene.options().showsInternals() ? List.of() : summary.parts(client, width),
                 button(client));
     }
 
     /// In free play it kills a consumer of the window, or starts it again.
     private @Nullable DrawnElement button(StageClient client) {
         ClientView view = client.view();
-        if (content.options().isLesson() || view == null || !view.inApp()) {
+        if (scene.options().isLesson() || view == null || !view.inApp()) {
             return null;
         }
         String name = client.name();
         String words =
                 say(
                         view.isHere() ? "Kill %s, as in a crash" : "Start %s again",
-                        content.nameOf(name));
+                        scene.nameOf(name));
         return new DrawnElement(
                         (view.isHere() ? "crash-" : "restart-") + name,
                         DrawnElement.Role.BUTTON,
                         words,
                         "",
                         words,
-                        GridReaders.NOWHERE)
+                        GridGroups.NOWHERE)
                 .with(view.isHere() ? new StageButton.Crash(name) : new StageButton.Restart(name));
     }
 
@@ -181,17 +114,17 @@ record GridMembers(
     private List<Note> internals(StageClient client) {
         Subject subject = new Subject.OfClient(client.name());
         List<Note> all = new ArrayList<>();
-        StaleBadge stale = StaleBadge.of(content.snapshot(), client.name(), content.nowMs());
+        StaleBadge stale = StaleBadge.of(scene.snapshot(), client.name(), scene.nowMs());
         if (stale != null && !stale.over()) {
             SignMeaning meaning = SignMeaning.of(Sign.METADATA, Ink.WARNING_TEXT, subject);
             all.add(
-                    content.note("stale-" + client.name(), Look.PILL, meaning, stale.text())
+                    scene.note("stale-" + client.name(), Look.PILL, meaning, stale.text())
                             .withTip(stale.tip()));
         }
-        QuotaNotes.badge(content.snapshot(), client)
+        QuotaNotes.badge(scene.snapshot(), client)
                 .ifPresent(badge ->
                         all.add(
-                                content.note(
+                                scene.note(
                                         "throttled-" + client.name(),
                                         Look.PILL,
                                         SignMeaning.of(Sign.THROTTLED, badge.ink(), subject),
@@ -199,36 +132,41 @@ record GridMembers(
         return all;
     }
 
-    /// Whether the explanation refers to a consumer itself, and it has read something. The number
-    /// could be the answer to an open question.
-    private boolean isSubjectOfResult(StageClient consumer) {
-        ClientView view = consumer.view();
-        Consumed totals = view == null || !view.isHere() ? null : view.consumed();
-        Subject client = new Subject.OfClient(consumer.name());
-        return totals != null
-                && !content.options().answers().isOpen()
-                && totals.consumed() > 0
-                && content.options().references().stream()
-                        .anyMatch(each ->
-                                each.isResult()
-                                        && each.sign() == null
-                                        && each.subjects().contains(client));
-    }
-
-    /// Only in words, because a bare number would read as a lag.
-    private Optional<Note> hasRead(StageClient client, @Nullable ClientState state) {
-        SignMeaning quiet =
-                SignMeaning.of(Sign.NOTE, Ink.MUTED, new Subject.OfClient(client.name()));
-        return new ConsumerSummary(content, client, state)
-                .asides(ClientDetail.SHORT).stream()
-                        .findFirst()
-                        .map(text ->
-                                content.note("has-read-" + client.name(), Look.QUIET, quiet, text));
+    /// What it got. A lesson says that of the consumers that its step is about. A bare number would
+    /// read as a lag.
+    private List<Note> received(StageClient client, @Nullable ClientState state) {
+        Subject subject = new Subject.OfClient(client.name());
+        if (scene.isFocused()
+                && !scene.names(subject)
+                && !scene.names(new Subject.OfGroup(client.groupName()))
+                && !scene.outlook().comparesGroups()) {
+            return List.of();
+        }
+        // The number could be the answer.
+        if (scene.options().answers().isOpen() || state == ClientState.IDLE) {
+            return List.of();
+        }
+        SignMeaning quiet = SignMeaning.of(Sign.NOTE, Ink.MUTED, subject);
+        ConsumerSummary consumer = new ConsumerSummary(scene, client, state);
+        return List.of(
+                Note.of(
+                        "has-read-" + client.name(),
+                        Look.QUIET,
+                        quiet,
+                        consumer.asides(ClientDetail.SHORT).stream()
+                                .limit(1)
+                                .toArray(String[]::new)),
+                Note.of(
+                        "last-read-" + client.name(),
+                        Look.QUIET,
+                        quiet,
+                        consumer.lastRead(summary.received(), summary.contents())
+                                .toArray(String[]::new)));
     }
 
     Member outline(ConsumerPlan plan) {
         Subject subject = new Subject.OfClient(plan.name());
-        String name = content.nameOf(plan.name());
+        String name = scene.nameOf(plan.name());
         SignMeaning state = SignMeaning.of(Sign.NOTE, Ink.MUTED, subject);
         return new Member(
                 name,
@@ -238,20 +176,21 @@ record GridMembers(
                                 name,
                                 "",
                                 "",
-                                GridReaders.NOWHERE)
+                                GridGroups.NOWHERE)
                         .with(new SignMeaning(null, List.of(subject), null, Ink.TEXT)),
                 false,
-                content.names(subject),
+                scene.names(subject),
                 false,
                 List.of(
-                        content.note(
+                        scene.note(
                                 "coming-" + plan.name(), Look.QUIET, state, say("not here yet"))),
+                _ -> List.of(),
                 null);
     }
 
     /// The members of a share group read a partition together, so they have one card.
     @Nullable Member owner(GroupHead head, List<Member> members) {
-        boolean isLesson = content.options().isLesson();
+        boolean isLesson = scene.options().isLesson();
         if (members.size() <= 1) {
             return members.isEmpty() ? null : members.getFirst();
         }
@@ -283,7 +222,7 @@ record GridMembers(
                         names,
                         "OWNS",
                         names,
-                        GridReaders.NOWHERE,
+                        GridGroups.NOWHERE,
                         new Subject.OfGroup(head.name()));
         return new Member(
                 isLesson && members.size() <= NAMED_MAX
@@ -298,6 +237,7 @@ record GridMembers(
                 false,
                 false,
                 notes,
+                _ -> List.of(),
                 null);
     }
 
@@ -308,7 +248,7 @@ record GridMembers(
         if (holds.size() > 1) {
             notes.removeAll(holds);
             notes.add(
-                    content.note(
+                    scene.note(
                             id,
                             Look.FILLED_PILL,
                             meaning,

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /// have had a consumer of its topic.
 ///
 /// In a chapter with references, groups that no text names give their room to those that one does.
-public final class ReadingGroups {
+public final class ShownGroups {
     /// More groups on one partition have no signs.
     private static final int GROUPS_MAX = 3;
 
@@ -31,14 +31,15 @@ public final class ReadingGroups {
     private final Map<TopicPartition, List<GroupView>> shown = new HashMap<>();
     private final Map<String, Boolean> named = new HashMap<>();
     private final List<ConsumerPlan> coming;
-    private boolean comparesGroups;
+    private final boolean comparesGroups;
     private final Map<TopicPartition, Set<String>> byPartition = new HashMap<>();
     private final Map<String, Set<String>> byTopic = new HashMap<>();
 
     /// @param references those of the chapter
-    /// @param coming the consumers of the chapter
-    ReadingGroups(Snapshot snapshot, List<Reference> references, List<ConsumerPlan> coming) {
-        this.coming = coming;
+
+    ShownGroups(Snapshot snapshot, List<Reference> references, Outlook outlook) {
+        this.coming = outlook.consumers();
+        this.comparesGroups = outlook.comparesGroups();
         this.snapshot = snapshot;
         this.references = references;
         Set<String> names = new HashSet<>();
@@ -52,12 +53,6 @@ public final class ReadingGroups {
                 client.topics().forEach(topic -> add(byTopic, topic, client.group()));
             }
         }
-    }
-
-    /// Two groups both get signs, also if the texts name only one.
-    void compareGroups() {
-        comparesGroups = true;
-        shown.clear();
     }
 
     private static <K> void add(Map<K, Set<String>> groups, K key, String group) {
@@ -85,7 +80,7 @@ public final class ReadingGroups {
     /// The lines that the groups of a partition need at any time of the chapter.
     ///
     /// @param ofShareGroup the lines of a share group; another group has one
-    int lines(TopicPartition id, int ofShareGroup) {
+    public int lines(TopicPartition id, int ofShareGroup) {
         Map<String, Boolean> isShared = new HashMap<>();
         boolean hasNamed =
                 Stream.concat(all(id).stream(), planned(id).map(ConsumerPlan::group))

@@ -1,13 +1,13 @@
-package dev.vitrine.picture.frames.wires;
+package dev.vitrine.picture.frames.grid;
 
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.event.TopicPartition;
-import dev.vitrine.picture.frames.grid.GridWires;
 import dev.vitrine.picture.frames.parts.RecordStrip;
+import dev.vitrine.picture.frames.wires.LineMarks;
 import dev.vitrine.picture.logs.RecordText;
 import dev.vitrine.picture.scene.Exchange;
-import dev.vitrine.picture.scene.StageContent;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.Palette;
@@ -20,11 +20,11 @@ import java.util.List;
 /// Draws the records and answers that a fault holds in the grid, and refusals: on the lane of their
 /// row, before a barrier.
 public record HeldOnLanes(
-        DrawingBuilder drawing, StageContent content, GridWires wires, TakenPlaces taken) {
+        DrawingBuilder drawing, StageScene scene, GridWires wires, TakenPlaces taken) {
     private static final double AIR = 10;
 
     public void draw(Palette palette) {
-        for (Exchange each : Exchange.of(content)) {
+        for (Exchange each : Exchange.of(scene)) {
             TopicPartition id =
                     each.partitions().size() == 1
                             ? each.partitions().getFirst()
@@ -39,14 +39,14 @@ public record HeldOnLanes(
             if (lane == null
                     || !each.kind().stopsRequest()
                     || each.kind().isBroken()
-                    || !each.showsRecords(content)) {
+                    || !each.showsRecords(scene)) {
                 continue;
             }
             Delivery delivery = each.producer().delivery();
             List<String> names = delivery.first().stream().map(RecordText::onCell).toList();
             double barX = lane.right() - AIR;
             RecordStrip strip =
-                    each.holdsBatches(content.options())
+                    each.holdsBatches(scene.options())
                             ? RecordStrip.of(
                                     drawing,
                                     Collections.nCopies(RecordStrip.CELLS_MAX, say("batch")),
@@ -56,7 +56,7 @@ public record HeldOnLanes(
                                     drawing, names, delivery.records(), lane.width() - AIR);
             double x = barX - AIR / 2 - strip.width();
             if (x >= lane.x() - AIR && taken.hasNoText(lane)) {
-                strip.draw(drawing, palette, x, lane.centreY(), content.hue(id), true);
+                strip.draw(drawing, palette, x, lane.centreY(), scene.hue(id), true);
                 LineMarks.bar(
                         drawing,
                         LineMarks.barAt(barX, lane.centreY(), lane.height() + AIR),
@@ -69,7 +69,7 @@ public record HeldOnLanes(
     /// leader.
     private void answer(Exchange exchange, Box lane) {
         boolean isRefused = exchange.kind() == Exchange.Kind.REFUSED;
-        String word = isRefused ? say("refused") : exchange.answer(content.options());
+        String word = isRefused ? say("refused") : exchange.answer(scene.options());
         String text = "← " + word;
         double width = drawing.pillWidth(text);
         // A refusal has arrived. Beside the first broker it would seem to come from there.

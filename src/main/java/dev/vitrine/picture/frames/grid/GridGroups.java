@@ -1,0 +1,215 @@
+package dev.vitrine.picture.frames.grid;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.Action;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.picture.frames.clients.ClientSummary;
+import dev.vitrine.picture.frames.clients.GroupHead;
+import dev.vitrine.picture.frames.grid.GridGroup.Assignment;
+import dev.vitrine.picture.frames.grid.GridGroup.Member;
+import dev.vitrine.picture.scene.ClientColours;
+import dev.vitrine.picture.scene.Highlight;
+import dev.vitrine.picture.scene.Membership;
+import dev.vitrine.picture.scene.StageClient;
+import dev.vitrine.picture.scene.StageScene;
+import dev.vitrine.picture.scene.Traces;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.signs.Note;
+import dev.vitrine.picture.signs.rules.GroupRule;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Snapshot.GroupView;
+import dev.vitrine.projection.snapshot.Snapshot.Lag;
+import dev.vitrine.projection.snapshot.Snapshot.Link;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.workload.ConsumerPlan;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Says for each column of readers in the grid who reads which partition, and how far.
+record GridGroups(StageScene scene, Highlight highlight, ClientSummary summary) {
+
+    /// The elements get their places in the grid.
+    static final Box NOWHERE = new Box(0, 0, 0, 0);
+
+    /// The groups in the order of their arrival, and then the consumers without one.
+    List<GridGroup> all() {
+        Map<String, List<StageClient>> groups = new LinkedHashMap<>();
+        if (scene.options().showsInternals()) {
+            scene.groups().forEach(group -> groups.put(group.name(), new ArrayList<>()));
+        }
+        // The snapshot forgets a closed client after some seconds, but a text may still mean its
+        // group.
+        for (GroupView group : scene.groups()) {
+            if (scene.names(new Subject.OfGroup(group.name()))
+                    && group.lags().stream().anyMatch(lag -> scene.isShown(lag.id().topic()))) {
+                groups.putIfAbsent(group.name(), new ArrayList<>());
+            }
+        }
+        List<GridGroup> alone = new ArrayList<>();
+        for (StageClient client : StageClient.right(scene)) {
+            // In free play a frame stands for a group that a coordinator has.
+            if (client.groupName().isEmpty()
+                    || (scene.options().showsInternals()
+                            && client.group() == null
+                            && !client.isHere())) {
+                alone.add(alone(client));
+            } else {
+                groups.computeIfAbsent(client.groupName(), _ -> new ArrayList<>()).add(client);
+            }
+        }
+        coming().forEach(plan -> groups.computeIfAbsent(plan.group(), _ -> new ArrayList<>()));
+        List<GridGroup> all = new ArrayList<>();
+        groups.keySet().stream()
+                .sorted(Comparator.comparingInt(this::ordinal))
+                .forEach(name -> all.add(group(name, groups.getOrDefault(name, List.of()))));
+        all.addAll(alone);
+        return all;
+    }
+
+    private GridMembers members() {
+        return new GridMembers(scene, highlight, summary);
+    }
+
+    private int ordinal(String name) {
+        GroupView group = scene.snapshot().group(name);
+        return group == null ? Integer.MAX_VALUE : group.ordinal();
+    }
+
+    /// The consumers that the step will start.
+    private List<ConsumerPlan> coming() {
+        return Stream.concat(scene.options().actions().stream(), scene.options().turn().stream())
+                .flatMap(each ->
+                        each instanceof Action.StartConsumer(var plan)
+                                ? Stream.of(plan)
+                                : Stream.empty())
+                .filter(plan -> scene.snapshot().client(plan.name()) == null)
+                .distinct()
+                .toList();
+    }
+
+    private GridGroup group(String name, List<StageClient> clients) {
+        GroupView group = scene.snapshot().group(name);
+        Ink ink = group == null ? Ink.MUTED : ClientColours.ink(group);
+        GroupHead head = new GroupHead(name, group, ink, scene);
+        Subject subject = new Subject.OfGroup(name);
+        Map<TopicPartition, List<Member>> owners = new LinkedHashMap<>();
+        List<Member> spare = new ArrayList<>();
+        Set<TopicPartition> inView =
+                scene.partitions().stream().map(PartitionView::id).collect(Collectors.toSet());
+        for (StageClient client :
+                clients.stream().sorted(Comparator.comparingInt(it -> -rank(it))).toList()) {
+            Membership membership = new Membership(client);
+            // A member that has stopped keeps its partitions until it has left.
+            List<TopicPartition> own =
+                    scene.options().showsInternals() || !client.isHere()
+                            ? membership.assigned()
+                            : membership.owned();
+            own = client.member() == null ? scene.snapshot().chosenBy(client.name()) : own;
+            Member member = members().of(client);
+            own.forEach(id -> owners.computeIfAbsent(id, _ -> new ArrayList<>()).add(member));
+            if (own.stream().noneMatch(inView::contains)) {
+                spare.add(member);
+            }
+        }
+        List<ConsumerPlan> plans =
+                coming().stream().filter(plan -> plan.group().equals(name)).toList();
+        spare.addAll(0, plans.stream().map(members()::outline).toList());
+
+        Set<String> topics = new HashSet<>();
+        (group == null ? List.<Lag>of() : group.lags())
+                .forEach(lag -> topics.add(lag.id().topic()));
+        owners.keySet().forEach(id -> topics.add(id.topic()));
+        clients.stream()
+                .filter(it -> it.member() == null)
+                .forEach(it -> topics.addAll(it.topics()));
+        plans.forEach(plan -> topics.addAll(plan.topics()));
+        Map<TopicPartition, String> former =
+                group == null ? Map.of() : Traces.formerOwners(scene, group);
+        Map<TopicPartition, Assignment> rows = new LinkedHashMap<>();
+        for (PartitionView partition : scene.partitions()) {
+            TopicPartition id = partition.id();
+            if (topics.contains(id.topic())) {
+                Member owner = members().owner(head, owners.getOrDefault(id, List.of()));
+                List<Note> notes = new ArrayList<>();
+                if (group != null) {
+                    GroupRule rule = new GroupRule(scene, group);
+                    notes.addAll(rule.lagIn(partition));
+                    Stream.ofNullable(former.get(id))
+                            .forEach(client -> notes.add(rule.moved(id, client)));
+                }
+                rows.put(id, new Assignment(owner, unowned(name, id), notes));
+            }
+        }
+        boolean isSelected = highlight.has(subject) && !scene.options().isLesson();
+        int rank = clients.stream().mapToInt(this::rank).max().orElse(0);
+        return new GridGroup(
+                name,
+                scene.options().explains(Term.CONSUMER_GROUP) && !name.isEmpty()
+                        ? List.of(head.title(), scene.nameOf(name))
+                        : List.of(""),
+                ink,
+                head.element(NOWHERE),
+                isSelected || scene.names(subject) ? Integer.MAX_VALUE : rank,
+                isSelected,
+                head.notes(summary.drawing()),
+                clients.stream().map(StageClient::name).toList(),
+                rows,
+                spare);
+    }
+
+    private int rank(StageClient client) {
+        if (client.isLit(highlight) || scene.names(new Subject.OfClient(client.name()))) {
+            return 2;
+        }
+        return client.isHere() || client.member() != null ? 1 : 0;
+    }
+
+    /// It reads what it has fetched lately, and commits nothing.
+    private GridGroup alone(StageClient client) {
+        Member member = members().of(client);
+        Subject subject = new Subject.OfClient(client.name());
+        Map<TopicPartition, Assignment> rows = new LinkedHashMap<>();
+        ClientView view = client.view();
+        for (Link link : view == null ? List.<Link>of() : view.links()) {
+            for (TopicPartition id : link.fetched()) {
+                rows.put(id, new Assignment(member, unowned(client.name(), id), List.of()));
+            }
+        }
+        boolean hasRow = scene.partitions().stream().anyMatch(each -> rows.containsKey(each.id()));
+        return new GridGroup(
+                client.name(),
+                List.of(scene.options().explains(Term.CONSUMER_GROUP) ? say("no group") : ""),
+                ClientColours.ink(client),
+                new DrawnElement(
+                        "alone-" + client.name(),
+                        DrawnElement.Role.NOTE,
+                        client.name(),
+                        "",
+                        say("no group"),
+                        NOWHERE,
+                        subject),
+                rank(client),
+                false,
+                List.of(),
+                List.of(client.name()),
+                rows,
+                hasRow ? List.of() : List.of(member));
+    }
+
+    private Note unowned(String group, TopicPartition id) {
+        return GroupRule.nobodyReads(scene, "nobody-reads-" + id + "-" + group, group, List.of(id));
+    }
+}

@@ -1,0 +1,113 @@
+package dev.vitrine.picture.frames.grid;
+
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.picture.scene.MarkRoom;
+import dev.vitrine.picture.scene.StageScene;
+import dev.vitrine.picture.signs.LogLines;
+
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// The heights of the parts of a large row. From top to bottom it has the lane of the producers, a
+/// line for words, the cells, the lines for marks, and the lane of the consumers.
+///
+/// @param replicas 0 unless the columns are too narrow for named cells. Then the replicas have
+///   small cells in a band of this height, and the leader's log lies below it, across all columns
+record LargeRow(double replicas, double cell, LogLines lines) {
+    static final double WORDS = 21;
+    static final double REPLICAS = 42;
+
+    /// The room for both lanes.
+    private static final double LANES = 7;
+
+    private static final double LINE = 18;
+    private static final double CELL_MIN = 20;
+    private static final double CELL_GOOD = 24;
+    private static final double CELL_WITH_VALUE = 31;
+    private static final double CELL_MAX = 40;
+
+    /// What a row gets with more height.
+    private enum Part {
+        FIRST_LINE,
+        GOOD_CELL,
+        OFFSETS,
+        SECOND_LINE,
+        THIRD_LINE,
+        VALUES,
+        SPARE,
+        OTHER_LINES,
+        EPOCHS,
+        TIMES,
+        SHARE_LINES,
+        TALL_CELL
+    }
+
+    /// Wide cells have room for their values and offsets, which saves a line.
+    private static final List<Part> OF_WIDE_CELLS =
+            List.of(
+                    Part.GOOD_CELL,
+                    Part.FIRST_LINE,
+                    Part.VALUES,
+                    Part.SECOND_LINE,
+                    Part.THIRD_LINE,
+                    Part.OFFSETS,
+                    Part.SPARE,
+                    Part.OTHER_LINES,
+                    Part.EPOCHS,
+                    Part.TIMES,
+                    Part.SHARE_LINES,
+                    Part.TALL_CELL);
+
+    /// All heights that a row can have, the lowest first.
+    static List<LargeRow> sizes(StageScene scene, boolean isSpread, boolean hasWideCells) {
+        LogLines most = MarkRoom.ROOMY.of(scene);
+        int count = MarkRoom.FLAGS.lines(scene);
+        Set<Part> has = EnumSet.noneOf(Part.class);
+        List<LargeRow> sizes = new ArrayList<>(List.of(with(has, most, count, isSpread)));
+        for (Part part : hasWideCells ? OF_WIDE_CELLS : List.of(Part.values())) {
+            if (part != Part.EPOCHS || scene.chapterNames(Sign.EPOCH_RECORDS)) {
+                has.add(part);
+            }
+            sizes.add(with(has, most, count, isSpread));
+        }
+        return sizes;
+    }
+
+    private static LargeRow with(Set<Part> has, LogLines most, int count, boolean isSpread) {
+        double cell = has.contains(Part.GOOD_CELL) ? CELL_GOOD : CELL_MIN;
+        cell = has.contains(Part.VALUES) ? CELL_WITH_VALUE : cell;
+        int lines =
+                (int)
+                        Stream.of(Part.FIRST_LINE, Part.SECOND_LINE, Part.THIRD_LINE)
+                                .filter(has::contains)
+                                .limit(count)
+                                .count();
+        lines = has.contains(Part.OTHER_LINES) ? count : lines;
+        boolean hasShares = has.contains(Part.SHARE_LINES);
+        return new LargeRow(
+                isSpread ? REPLICAS : 0,
+                has.contains(Part.TALL_CELL) ? CELL_MAX : cell,
+                new LogLines(
+                        WORDS,
+                        has.contains(Part.OFFSETS) ? most.offsets() : 0,
+                        has.contains(Part.EPOCHS) ? most.epochs() : 0,
+                        has.contains(Part.TIMES) ? most.times() : 0,
+                        LINE,
+                        hasShares ? most.count() : lines,
+                        has.contains(Part.SPARE) ? LINE : 0,
+                        hasShares ? most.ofShareGroup() : 1,
+                        true));
+    }
+
+    /// The height from which a row has its offsets and the lines of two groups.
+    static double good(List<LargeRow> sizes) {
+        return sizes.get(OF_WIDE_CELLS.indexOf(Part.SECOND_LINE) + 1).height();
+    }
+
+    double height() {
+        return replicas + WORDS + cell + lines.below() + LANES;
+    }
+}

@@ -1,0 +1,92 @@
+package dev.vitrine.picture.frames.parts;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.event.AclRule;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.picture.scene.StageClient;
+import dev.vitrine.picture.scene.StageScene;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.picture.signs.marks.AclMarks;
+import dev.vitrine.projection.snapshot.Denial;
+import dev.vitrine.projection.snapshot.Rights;
+import dev.vitrine.projection.snapshot.Subject;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// Says as whom a client has logged in, and who may use a topic or a group.
+public record RightsWords(DrawingBuilder drawing, StageScene scene) {
+
+    /// More ACLs of a group are only counted.
+    private static final int IN_FRAME_MAX = 2;
+
+    /// The user of a client. With the internals also its refusal, for which a line may have no
+    /// room.
+    public List<CardPart> onCard(StageClient client, ClientDetail detail, double width) {
+        Rights rights = scene.snapshot().rights();
+        Subject subject = new Subject.OfClient(client.name());
+        List<CardPart> parts = new ArrayList<>();
+        if (detail.compareTo(ClientDetail.NAME) > 0
+                && !scene.options().refersTo(Sign.USER, subject)) {
+            return parts;
+        }
+        String user = rights.users().get(client.name());
+        Denial denial = rights.denials().get(client.name());
+        if (denial instanceof Denial.OfLogin failed && !failed.user().isEmpty()) {
+            parts.add(
+                    pill(
+                            "user-" + client.name(),
+                            say("claims to be %s", failed.user()),
+                            SignMeaning.of(Sign.USER, Ink.DANGER_TEXT, subject),
+                            width));
+        } else if (user != null) {
+            String whole = say("logged in as %s", user);
+            parts.add(
+                    pill(
+                            "user-" + client.name(),
+                            drawing.pillWidth(whole) <= width ? whole : say("user %s", user),
+                            SignMeaning.of(Sign.USER, Ink.ACCENT, subject),
+                            width));
+        }
+        if (denial != null && scene.options().showsInternals() && detail == ClientDetail.FULL) {
+            parts.addAll(
+                    CardPart.Line.wrapped(
+                            drawing,
+                            say(denial.message()),
+                            TextStyle.BODY,
+                            Ink.DANGER_TEXT,
+                            width));
+        }
+        return parts;
+    }
+
+    /// For the frame of a group, while a text refers to its ACLs.
+    public List<CardPart> ofGroup(String group, double width) {
+        Subject subject = new Subject.OfGroup(group);
+        if (!scene.options().refersTo(Sign.ACL, subject)) {
+            return List.of();
+        }
+        List<AclRule> acls = scene.snapshot().rights().on(AclRule.GROUP, group);
+        List<AclMarks.Words> all =
+                acls.isEmpty() || acls.size() > IN_FRAME_MAX
+                        ? AclMarks.counted(acls)
+                        : AclMarks.named(acls);
+        List<CardPart> parts = new ArrayList<>();
+        // An ACL of a topic can have the same words.
+        parts.add(CardPart.Line.of(say("ACLs of this group"), TextStyle.STRONG, Ink.TEXT));
+        for (int i = 0; i < all.size(); i++) {
+            SignMeaning meaning = SignMeaning.of(Sign.ACL, all.get(i).ink(), subject);
+            parts.add(pill("acl-group-" + group + "-" + i, all.get(i).text(), meaning, width));
+        }
+        return parts;
+    }
+
+    private CardPart pill(String id, String text, SignMeaning meaning, double width) {
+        String shown = drawing.fit(text, width - drawing.pillWidth(""), TextStyle.STRONG);
+        return new CardPart.Pill(CardBadge.pill(id, shown, false, meaning));
+    }
+}

@@ -1,0 +1,32 @@
+package dev.vitrine.picture.motion.timing;
+
+import dev.vitrine.picture.shapes.DrawingInput;
+import dev.vitrine.projection.snapshot.Snapshot;
+
+/// Decides whether records travel in free play. Only the picture waits for them, never the cluster.
+public final class FreePlayPace {
+    /// With more, nobody could follow a record, and the picture shows each at once.
+    public static final int RECORDS_PER_SECOND_MAX = 20;
+
+    static final int PARTITIONS_MAX = 100;
+
+    /// A longer step of the cluster's time between two frames is a jump on the time bar.
+    private static final long STEP_MS_MAX = 1_500;
+
+    private long lastMs = Long.MIN_VALUE;
+
+    public static boolean isTooFast(Snapshot snapshot) {
+        return snapshot.counters().recordsPerSecond() > RECORDS_PER_SECOND_MAX;
+    }
+
+    /// Call it for each frame.
+    public boolean lets(DrawingInput input) {
+        Snapshot now = input.snapshot();
+        boolean goesOn = lastMs <= now.atMs() && now.atMs() <= lastMs + STEP_MS_MAX;
+        lastMs = now.atMs();
+        return goesOn
+                && !input.isStill()
+                && now.partitionsOfUsers().size() <= PARTITIONS_MAX
+                && !isTooFast(now);
+    }
+}

@@ -1,0 +1,30 @@
+package dev.vitrine.picture.scene;
+
+import dev.vitrine.event.TopicPartition;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+
+/// How the stage is viewed.
+///
+/// @param isStill whether the picture must not depend on its time
+/// @param pulsingEndMs when the controls of the student's turn stop pulsing, in the pulse's time
+/// @param isExplored whether a user can click it in free play
+/// @param isNarrow whether producers are above the brokers, and consumers below
+/// @param opened the only partition to show; null for all
+/// @param topicsInARow the topics of a chart that has them side by side
+public record Viewing(
+        boolean isStill,
+        long pulsingEndMs,
+        boolean isExplored,
+        boolean isNarrow,
+        @Nullable TopicPartition opened,
+        List<String> topicsInARow) {
+    public static final Viewing STILL =
+            new Viewing(true, Long.MAX_VALUE, false, false, null, List.of());
+
+    Viewing withTopicsInARow(List<String> topics) {
+        return new Viewing(isStill, pulsingEndMs, isExplored, isNarrow, opened, topics);
+    }
+}

@@ -1,0 +1,119 @@
+package dev.vitrine.picture.signs.marks;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.event.AclRule;
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.picture.scene.MarkRoom;
+import dev.vitrine.picture.scene.StageScene;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.picture.signs.Note;
+import dev.vitrine.projection.snapshot.Rights;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/// Says who may use a topic or a group.
+public record AclMarks(DrawingBuilder drawing, StageScene scene) {
+    private static final double GAP = 6;
+    private static final int IN_ROW_MAX = 8;
+
+    /// Lists the ACLs of a topic below its first partition, and counts those that have no room. A
+    /// lesson also shows the one that was just removed.
+    void ofTopic(LogSlot lines, Box line) {
+        TopicPartition id = lines.log().row().log().id();
+        if (id.partition() != 0
+                || !MarkRoom.hasAclLine(scene)
+                || !scene.options().explains(Term.ACL)) {
+            return;
+        }
+        Rights rights = scene.snapshot().rights();
+        List<AclRule> acls = rights.on(AclRule.TOPIC, id.topic());
+        List<Words> all = new ArrayList<>(acls.isEmpty() ? counted(acls) : named(acls));
+        if (!lines.take(line)) {
+            lines.addIfNamed(
+                    scene.note(
+                            lines.log().row().id("acl"),
+                            Note.Look.PILL,
+                            SignMeaning.of(Sign.ACL, all.getFirst().ink(), lines.replica()),
+                            all.stream()
+                                    .limit(IN_ROW_MAX)
+                                    .map(Words::text)
+                                    .collect(Collectors.joining(", ")),
+                            counted(acls).getFirst().text()));
+            return;
+        }
+        double y = line.centreY();
+        double x =
+                drawing.label(
+                                lines.track().box().x(),
+                                y,
+                                say("ACLs"),
+                                TextStyle.STRONG,
+                                Ink.TEXT,
+                                lines.track().on())
+                        + GAP;
+        double room = line.right() - x + GAP;
+        for (int shown = Math.min(all.size() - 1, IN_ROW_MAX);
+                shown >= 0 && width(all) > room;
+                shown--) {
+            all.subList(shown, all.size()).clear();
+            all.add(new Words("+" + (acls.size() - shown), Ink.MUTED));
+        }
+        AclRule removed = rights.justRemoved();
+        if (removed != null
+                && removed.covers(AclRule.TOPIC, id.topic())
+                && scene.options().isLesson()) {
+            all.add(new Words(say("removed: %s", words(removed)), Ink.WARNING_TEXT));
+        }
+        for (int i = 0; i < all.size() && width(all.subList(0, i + 1)) <= room; i++) {
+            Words each = all.get(i);
+            Box box =
+                    drawing.pill(
+                            x + drawing.pillWidth(each.text()) / 2,
+                            y,
+                            each.text(),
+                            each.ink(),
+                            false);
+            drawing.sign(
+                    lines.log().row().id("acl") + "-" + i,
+                    each.text(),
+                    box,
+                    SignMeaning.of(Sign.ACL, each.ink(), lines.replica()));
+            x = box.right() + GAP;
+        }
+    }
+
+    public record Words(String text, Ink ink) {}
+
+    private double width(List<Words> all) {
+        return all.stream().mapToDouble(each -> drawing.pillWidth(each.text()) + GAP).sum();
+    }
+
+    public static List<Words> counted(List<AclRule> acls) {
+        return List.of(
+                acls.isEmpty()
+                        ? new Words(say("no ACL"), Ink.WARNING_TEXT)
+                        : new Words(say("%s {ACL|ACLs}", acls.size()), Ink.MUTED));
+    }
+
+    public static List<Words> named(List<AclRule> acls) {
+        return acls.stream()
+                .map(acl -> new Words(words(acl), acl.allows() ? Ink.GOOD_TEXT : Ink.DANGER_TEXT))
+                .toList();
+    }
+
+    private static String words(AclRule acl) {
+        return say(
+                acl.allows() ? "%s may %s" : "%s may not %s",
+                acl.user(),
+                AclRule.wordOf(acl.operation()));
+    }
+}

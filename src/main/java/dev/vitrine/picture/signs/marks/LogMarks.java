@@ -1,0 +1,47 @@
+package dev.vitrine.picture.signs.marks;
+
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.picture.logs.LogDrawing;
+import dev.vitrine.picture.logs.LogRow;
+import dev.vitrine.picture.scene.RecordContents;
+import dev.vitrine.picture.scene.Replication;
+import dev.vitrine.picture.scene.StageScene;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.signs.LogLines;
+import dev.vitrine.picture.signs.Placer;
+import dev.vitrine.picture.signs.rules.SignRules;
+import dev.vitrine.projection.snapshot.Snapshot.GroupView;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+
+import java.util.List;
+import java.util.Set;
+
+/// Asks the placer for all signs at a log, in any frame.
+///
+/// @param drawnElsewhere the signs that the frame shows on its wires or in a column
+public record LogMarks(
+        StageScene scene, RecordContents contents, Placer placer, Set<Sign> drawnElsewhere) {
+    /// @param title the lines in which the replica has its name
+    /// @return takes further notes
+    public LogSlot add(
+            PartitionView partition, LogDrawing drawn, List<Box> title, LogLines heights) {
+        LogRow row = drawn.row();
+        boolean leads = partition.leader() == row.log().node();
+        List<GroupView> groups = leads ? scene.shownGroups().shown(partition.id()) : List.of();
+        LogSlot lines = new LogSlot(drawn, title, heights, groups, scene.options().names(), placer);
+        if (leads) {
+            OffsetPlaces.draw(scene.options().answers(), lines);
+        }
+        new SignRules(scene, contents)
+                        .ofReplica(
+                                partition, row.log().node(), row, row.cells(drawn.track().window()))
+                        .stream()
+                        .filter(note -> !drawnElsewhere.contains(note.meaning().sign()))
+                        .forEach(lines::add);
+        new LogSigns(new Replication(scene, partition), lines, lines.all(!groups.isEmpty())).draw();
+        if (leads) {
+            new LeaderMarks(scene, contents, lines).add(partition, groups);
+        }
+        return lines;
+    }
+}

@@ -1,0 +1,53 @@
+package dev.vitrine.picture.scene;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.Reference;
+import dev.vitrine.lesson.file.LessonLibrary;
+
+import org.junit.jupiter.api.Test;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+final class StepNeedsTest {
+    /// The layout follows from these needs and from the cluster.
+    @Test
+    void bothLanguagesNeedTheSameStage() {
+        LessonLibrary english = new LessonLibrary(Path.of("scenarios"), "en");
+        LessonLibrary german = new LessonLibrary(Path.of("scenarios"), "de");
+        assertThat(english.files())
+                .isNotEmpty()
+                .allSatisfy(file ->
+                        assertThat(needs(german.read(file)))
+                                .as("%s", file)
+                                .isEqualTo(needs(english.read(file))));
+    }
+
+    private static List<List<Object>> needs(Lesson lesson) {
+        List<List<Object>> all = new ArrayList<>();
+        for (int chapter = 0; chapter < lesson.chapters().size(); chapter++) {
+            for (int step = 0; step < lesson.chapters().get(chapter).steps().size(); step++) {
+                StepNeeds needs = StepNeeds.of(lesson, chapter, step);
+                Outlook outlook = needs.outlook();
+                all.add(
+                        List.of(
+                                needs.now(),
+                                needs.showsClosed(),
+                                needs.hasLanes(),
+                                outlook.picture(),
+                                outlook.needsBrokers(),
+                                outlook.isAboutAcks(),
+                                outlook.clients(),
+                                outlook.logs().records(),
+                                outlook.references().stream()
+                                        .map(Reference::address)
+                                        .collect(Collectors.toSet())));
+            }
+        }
+        return all;
+    }
+}
