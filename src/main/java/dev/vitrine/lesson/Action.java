@@ -77,6 +77,15 @@ public sealed interface Action {
         };
     }
 
+    /// The name of the client that it starts; empty for none.
+    default String startedClient() {
+        return switch (this) {
+            case StartProducer(var plan) -> plan.name();
+            case StartConsumer(var plan) -> plan.name();
+            default -> "";
+        };
+    }
+
     /// A request that an administrator sends to the cluster.
     sealed interface Administrative extends Action {}
 

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,6 +70,7 @@ public final class Cluster implements AutoCloseable {
     private final TimeSkipper skipper;
     private final Thread atExit = new Thread(this::close, "vitrine-close");
     private boolean closed;
+    private volatile boolean isDiscarded;
     private volatile Runnable beforeClose = () -> {};
 
     /// The nodes of all clusters that have this cluster's time.
@@ -486,6 +488,18 @@ public final class Cluster implements AutoCloseable {
         member(node).settings.set(name, value);
     }
 
+    /// Whether each broker's properties file has this value.
+    public boolean startsWith(String name, String value) {
+        return members.values().stream()
+                .filter(each -> each.role.isBroker())
+                .allMatch(each ->
+                        value.equals(
+                                each.settings
+                                        .values()
+                                        .getOrDefault(
+                                                name, config.settings().getOrDefault(name, ""))));
+    }
+
     /// Deletes all files of a node that is down. It will start without data.
     public synchronized void wipe(int node) {
         checkOpen();
@@ -581,6 +595,36 @@ public final class Cluster implements AutoCloseable {
         }
     }
 
+    /// Gives a data folder the limit of a temporary one.
+    public void limitDisk() {
+        folder.quota().limit();
+    }
+
+    /// Lets a reader see the data folder while time is paused and no node writes.
+    public synchronized void readFolder(Consumer<Path> reader) {
+        checkOpen();
+        boolean wasPaused = clock.isPaused();
+        CompletableFuture<Boolean> read = new CompletableFuture<>();
+        clock.pause();
+        try {
+            for (LiveNode run : ManagedNode.running(members.values())) {
+                CompletableFuture<Boolean> waits = new CompletableFuture<>();
+                // A node that ends in the meantime writes nothing more.
+                LiveNode.answer(
+                        CompletableFuture.anyOf(
+                                waits,
+                                run.ask(_ -> waits.complete(true) && read.join())
+                                        .exceptionally(_ -> false)));
+            }
+            reader.accept(folder.root());
+        } finally {
+            read.complete(true);
+            if (!wasPaused) {
+                clock.resume();
+            }
+        }
+    }
+
     // ---- its time ------------------------------------------------------------------------------
 
     /// Pauses, resumes, slows down or steps the cluster's time.
@@ -669,6 +713,16 @@ public final class Cluster implements AutoCloseable {
         }
     }
 
+    /// The caller will delete the data folder, so [#close] need not wait for a clean shutdown.
+    public void discard() {
+        isDiscarded = true;
+    }
+
+    /// Whether the data is kept after the end.
+    public boolean isStored() {
+        return config.dataDir().isPresent() && !isDiscarded;
+    }
+
     /// Sets what runs before [#close] ends the nodes, also when a signal ends the process.
     public void beforeClose(Runnable action) {
         beforeClose = action;
@@ -686,7 +740,7 @@ public final class Cluster implements AutoCloseable {
         stepper.forgetRun();
         clock.setSlowdown(1);
         clock.resume();
-        if (config.dataDir().isPresent()) {
+        if (isStored()) {
             stopAll();
         }
         ManagedNode.running(members.values()).forEach(run -> run.kill(false));

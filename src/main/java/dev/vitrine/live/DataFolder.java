@@ -283,6 +283,14 @@ final class DataFolder implements AutoCloseable {
         roles = List.copyOf(changed);
     }
 
+    Path root() {
+        return root;
+    }
+
+    DiskQuota quota() {
+        return quota;
+    }
+
     /// The folder with a node's files.
     Path nodeFolder(int nodeId) {
         return root.resolve("node-" + nodeId);

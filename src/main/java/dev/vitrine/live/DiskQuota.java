@@ -7,10 +7,11 @@ import java.util.concurrent.atomic.AtomicLong;
 /// Thread-safe.
 
 public final class DiskQuota {
-    /// The limit of a cluster in a temporary folder. A folder that the user chose has none.
+    /// The limit of a cluster in a folder that Vitrine chose. A folder that the user chose has
+    /// none.
     public static final long TEMPORARY_BYTES_MAX = 10L << 30;
 
-    private final long bytesMax;
+    private volatile long bytesMax;
     private final AtomicLong bytes = new AtomicLong();
 
     DiskQuota(long bytesMax) {
@@ -28,5 +29,9 @@ public final class DiskQuota {
 
     boolean isUsedUp() {
         return bytes.get() >= bytesMax;
+    }
+
+    void limit() {
+        bytesMax = TEMPORARY_BYTES_MAX;
     }
 }

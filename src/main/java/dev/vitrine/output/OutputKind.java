@@ -24,6 +24,7 @@ public enum OutputKind {
     /// Vitrine begins a table with a byte order mark. A spreadsheet may save it without.
     TABLE("a CSV table", "\u00EF\u00BB\u00BF[^\\n{<,;]*[,;][^\\n]*\\r\\n", ".csv"),
     RECORDING("a recording", "gzip \\{\"vitrine\":"),
+    CLUSTER("a saved cluster", "(?s)PK.{28}vitrine-cluster\\.json"),
     EVENTS("a list of events", "\\{\"type\":\"\\w+\",\"", ".jsonl"),
     LESSON("a lesson", "(?s)\\s*[{/#](?!.*json-schema\\.org).*\"topology\"\\s*:"),
     ANSWERS(

@@ -52,7 +52,9 @@ import dev.vitrine.projection.snapshot.Subject;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -96,7 +98,7 @@ public final class StageLayout implements DrawingSource {
     private boolean isFrozen;
     private Snapshot drawnSnapshot = Snapshot.EMPTY;
     private @Nullable ZoomLevel chosen;
-    private Runnable onZoom = () -> {};
+
     private @Nullable Predicate<DrawnElement> onPress;
     private ZoomLevel shown = ZoomLevel.LANES;
     private Drawing drawn = Drawing.EMPTY;
@@ -117,6 +119,9 @@ public final class StageLayout implements DrawingSource {
 
     /// The first row of the grid that is in view. The wheel moves it by fractions.
     private double firstRow;
+
+    /// See [Viewing#scrolled].
+    private final Map<TopicPartition, Long> scrolled = new LinkedHashMap<>();
 
     /// The selection of the newest layout. The grid scrolls to a new one.
     private @Nullable Subject laidOutSelection;
@@ -146,12 +151,6 @@ public final class StageLayout implements DrawingSource {
     /// @param level null for the closest one at which everything fits
     public void choose(@Nullable ZoomLevel level) {
         chosen = level;
-        onZoom.run();
-    }
-
-    /// @param onZoom is called when [#level] or [#chosen] changed, even while the stage is drawn
-    public void setOnZoom(Runnable onZoom) {
-        this.onZoom = onZoom;
     }
 
     /// Lets the user explore this stage; see [ExploredLevels].
@@ -176,6 +175,33 @@ public final class StageLayout implements DrawingSource {
         last.forget();
     }
 
+    private void scroll(GridButton.ScrollLog log) {
+        if (log.first() == GridButton.ScrollLog.NEWEST) {
+            scrolled.remove(log.id());
+        } else {
+            scrolled.put(log.id(), log.first());
+        }
+        last.forget();
+    }
+
+    /// The wheel presses an arrow of the row under the mouse.
+    private boolean scrollLog(double y, double pixels) {
+        for (DrawnElement each : drawn.elements()) {
+            if (each.value() instanceof GridButton.ScrollLog log
+                    && log.isBack() == (pixels > 0)
+                    && each.bounds().y() <= y
+                    && y <= each.bounds().bottom()) {
+                wheel += pixels;
+                if (Math.abs(wheel) >= WHEEL_ROW) {
+                    wheel = 0;
+                    scroll(log);
+                }
+                return true;
+            }
+        }
+        return false;
+    }
+
     private boolean isExplored() {
         return onPress != null && !options.isLesson();
     }
@@ -184,7 +210,7 @@ public final class StageLayout implements DrawingSource {
     public boolean pressed(DrawnElement element) {
         if (element.value() instanceof GridButton button) {
             switch (button) {
-                case GridButton.Open(TopicPartition id) -> open(id);
+                case GridButton.ScrollLog log -> scroll(log);
                 case GridButton.Close() -> open(null);
                 case GridButton.Scroll(int rows) -> scrollTo(firstRow + rows);
             }
@@ -298,10 +324,18 @@ public final class StageLayout implements DrawingSource {
     }
 
     private boolean scroll(Gesture gesture) {
+        boolean wasScrolled = !scrolled.isEmpty();
+        if (gesture.kind() == Gesture.Kind.END) {
+            scrolled.clear();
+            last.forget();
+        }
         if (rested == null
                 || !(rested.arrangement() instanceof GridStage grid)
-                || !grid.frame().scrolls()) {
-            return false;
+                || !grid.frame().scrolls()
+                || Math.abs(gesture.dx()) > Math.abs(gesture.dy())) {
+            return gesture.kind() == Gesture.Kind.SCROLL
+                    ? scrollLog(gesture.y(), gesture.dx() + gesture.dy())
+                    : wasScrolled;
         }
         scrollTo(
                 switch (gesture.kind()) {
@@ -404,6 +438,7 @@ public final class StageLayout implements DrawingSource {
             opened = null;
         }
         StageScene scene = scene(input.snapshot(), input.nowMs(), input.isStill());
+        scrolled.keySet().removeIf(id -> input.snapshot().partition(id) == null);
         if (scene.brokers().isEmpty()) {
             motion.clear();
             rested = null;
@@ -425,10 +460,7 @@ public final class StageLayout implements DrawingSource {
                     new GroupsSideBySide(input, scene, contents, measure).draw(), scene, measure);
         }
         StageDrawing there = arranged(scene, input, measure);
-        if (there.arrangement().level() != shown) {
-            shown = there.arrangement().level();
-            onZoom.run();
-        }
+        shown = there.arrangement().level();
         rested = there;
         motion.take(there, input);
         return motion.show(there, input, flow.ways(), measure);
@@ -442,7 +474,8 @@ public final class StageLayout implements DrawingSource {
                         isExplored(),
                         isNarrow,
                         opened,
-                        List.of());
+                        List.of(),
+                        new LinkedHashMap<>(scrolled));
         return new StageScene(snapshot, nowMs, options, needs, viewing, flow.ways());
     }
 

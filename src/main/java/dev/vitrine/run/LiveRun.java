@@ -13,10 +13,14 @@ import dev.vitrine.recording.Recorder;
 import dev.vitrine.run.action.ActionExecutor;
 import dev.vitrine.run.action.ClusterLogs;
 import dev.vitrine.workload.Auditor;
+import dev.vitrine.workload.ConsumerPlan;
+import dev.vitrine.workload.ProducerPlan;
 import dev.vitrine.workload.Workload;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.UnaryOperator;
 
 /// A running cluster with its clients, and the executor of all actions on them. Lessons, free play
@@ -29,21 +33,17 @@ public final class LiveRun implements Run, AutoCloseable {
     private final RunningClusters.@Nullable Entry announced;
     private final RunData present = new LiveData(this);
 
-    /// Whether the data of the cluster is kept after its end.
-    private final boolean isStored;
-
     /// The second of two runs side by side; null for a single run.
     private volatile @Nullable LiveRun right;
 
     /// @param isAnnounced whether Kafka's tools find it without an address
-    private LiveRun(Cluster cluster, TimingPreset timings, boolean isStored, boolean isAnnounced) {
+    private LiveRun(Cluster cluster, TimingPreset timings, boolean isAnnounced) {
         this.cluster = cluster;
         this.workload =
                 new Workload(cluster::bootstrap, cluster.clientClock(), cluster::publishOfClient);
         this.executor = new ActionExecutor(cluster, workload, timings);
         this.timings = timings;
         this.announced = isAnnounced ? RunningClusters.ofUser().add(cluster.bootstrap()) : null;
-        this.isStored = isStored;
     }
 
     /// The nodes of a topology. Its settings override those of the timings.
@@ -57,7 +57,7 @@ public final class LiveRun implements Run, AutoCloseable {
     /// @param hub gets all events; a subscription that is opened before this call misses none
     /// @throws ClusterException with one sentence if the cluster cannot start
     public static LiveRun start(ClusterConfig config, TimingPreset timings, EventHub hub) {
-        return new LiveRun(Cluster.start(config, hub), timings, config.dataDir().isPresent(), true);
+        return new LiveRun(Cluster.start(config, hub), timings, true);
     }
 
     /// Starts a second run with this run's time. Each later action of [#executor] reaches both, and
@@ -70,7 +70,7 @@ public final class LiveRun implements Run, AutoCloseable {
             EventHub hub,
             UnaryOperator<Action> onLeft,
             UnaryOperator<Action> onRight) {
-        LiveRun second = new LiveRun(cluster.startBeside(config, hub), timings, false, false);
+        LiveRun second = new LiveRun(cluster.startBeside(config, hub), timings, false);
         right = second;
         executor.runAlsoOn(second.executor, onLeft, onRight);
         return second;
@@ -95,6 +95,24 @@ public final class LiveRun implements Run, AutoCloseable {
 
     public TimingPreset timings() {
         return timings;
+    }
+
+    /// The actions that delete a topic. They first stop this run's clients that use it, which would
+    /// create it again.
+    public List<Action> deletionOf(String topic) {
+        List<Action> all = new ArrayList<>();
+        for (String client : workload.clients()) {
+            ProducerPlan producer = workload.producerPlan(client);
+            ConsumerPlan consumer = workload.consumerPlan(client);
+            if ((producer != null && producer.topic().equals(topic))
+                    || (consumer != null
+                            && (consumer.topics().contains(topic)
+                                    || consumer.output().topic().equals(topic)))) {
+                all.add(new Action.StopClient(client));
+            }
+        }
+        all.add(new Action.DeleteTopic(topic));
+        return all;
     }
 
     /// Starts a search for lost and duplicate records. The caller closes it before the run.
@@ -128,7 +146,7 @@ public final class LiveRun implements Run, AutoCloseable {
             announced.close();
         }
         executor.commands().close();
-        if (isStored) {
+        if (cluster.isStored()) {
             // The last records and commits need brokers that answer.
             cluster.clock().setSlowdown(1);
             cluster.clock().resume();

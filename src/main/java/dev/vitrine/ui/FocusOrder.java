@@ -1,5 +1,8 @@
 package dev.vitrine.ui;
 
+import javafx.beans.InvalidationListener;
+import javafx.beans.Observable;
+import javafx.css.PseudoClass;
 import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.Scene;
@@ -10,6 +13,8 @@ import java.util.List;
 
 /// Moves the focus between the parts of the window.
 final class FocusOrder {
+
+    private static final PseudoClass MOVED_HERE = PseudoClass.getPseudoClass("focus-visible");
 
     private FocusOrder() {}
 
@@ -23,6 +28,17 @@ final class FocusOrder {
             Node first = firstStop(scene, all.get(next));
             if (first != null) {
                 first.requestFocus();
+                // JavaFX shows only a focus that its own keys have moved.
+                first.pseudoClassStateChanged(MOVED_HERE, true);
+                first.focusedProperty()
+                        .addListener(
+                                new InvalidationListener() {
+                                    @Override
+                                    public void invalidated(Observable focused) {
+                                        first.pseudoClassStateChanged(MOVED_HERE, false);
+                                        focused.removeListener(this);
+                                    }
+                                });
                 return;
             }
         }

@@ -7,12 +7,12 @@ import dev.vitrine.picture.shapes.RecordHighlight;
 import dev.vitrine.projection.snapshot.FrameTraffic.Held;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Subject;
-import dev.vitrine.ui.action.BrokerActions;
 import dev.vitrine.ui.action.FaultActions;
-import dev.vitrine.ui.action.RemoveActions;
+import dev.vitrine.ui.action.StageMenu;
 import dev.vitrine.ui.action.TimeActions;
 import dev.vitrine.ui.common.Notifications;
 import dev.vitrine.ui.model.WindowModel;
+import dev.vitrine.ui.panel.FaultForms;
 import dev.vitrine.ui.run.CurrentSession;
 import dev.vitrine.ui.run.RunIncidents;
 import dev.vitrine.ui.run.TimeTravel;
@@ -21,9 +21,8 @@ import dev.vitrine.ui.run.TimeTravel;
 record KeyActions(
         WindowModel model,
         CurrentSession current,
-        BrokerActions brokers,
+        StageMenu menu,
         FaultActions faults,
-        RemoveActions removing,
         NewsActions news,
         TimeActions time,
         TimeTravel travel,
@@ -32,32 +31,37 @@ record KeyActions(
         implements Keys.RunActions {
     @Override
     public void kill() {
-        model.selectedClient().ifPresentOrElse(removing::crash, brokers::kill);
+        menu.runOnSelected("kill");
     }
 
     @Override
     public void losePower() {
-        brokers.losePower();
+        menu.runOnSelected("lose-power");
     }
 
     @Override
     public void stop() {
-        brokers.stop();
+        menu.runOnSelected("stop");
     }
 
     @Override
     public void restart() {
-        brokers.restart();
+        menu.runOnSelected("restart");
     }
 
     @Override
     public void togglePauseOfBroker() {
-        brokers.togglePause();
+        menu.runOnSelected("pause", "resume");
     }
 
     @Override
     public void toggleDisk() {
-        brokers.toggleDisk();
+        NodeView node = model.snapshot().node(model.selectedNode());
+        if (node == null || node.faults().diskNeedsMending()) {
+            menu.runOnSelected("repair");
+        } else {
+            faults.apply(new Fault.SlowDisk(node.id(), FaultForms.SLOW_DISK_MS));
+        }
     }
 
     @Override
@@ -131,18 +135,14 @@ record KeyActions(
 
     @Override
     public void remove() {
-        switch (model.selectionProperty().get()) {
-            case Subject.OfNode(int node) -> removing.removeBroker(node);
-            case Subject.OfGroup(String group) -> removing.deleteGroup(group);
-            case null, default ->
-                    model.selectedClient()
-                            .ifPresentOrElse(
-                                    removing::stop,
-                                    () ->
-                                            notifications.info(
-                                                    say(
-                                                            "Select a broker, a client or a group"
-                                                                    + " first.")));
+        if (model.selectionProperty().get() instanceof Subject.OfNode node) { menu.runWithoutQuestion(node, "remove");
+        } else {
+            menu.runOnSelected("delete", "delete-topic", "stop");
         }
+    }
+
+    @Override
+    public void showOffers() {
+        menu.open();
     }
 }

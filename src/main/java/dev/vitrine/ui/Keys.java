@@ -77,6 +77,9 @@ final class Keys {
 
         /// Removes the selected broker or group, or stops the selected client.
         void remove();
+
+        /// Opens the menu of the selected thing.
+        void showOffers();
     }
 
     /// What keys do to the panels, the sheets and the appearance.
@@ -303,6 +306,7 @@ final class Keys {
             case R -> done(run::restart);
             case F -> done(run::togglePauseOfBroker);
             case D -> done(run::toggleDisk);
+            case E -> done(run::showOffers);
             case G -> done(run::fork);
             case A -> done(run::showAgain);
             case DELETE -> done(run::remove);

@@ -12,15 +12,19 @@ import dev.vitrine.projection.news.NewsFeed;
 import dev.vitrine.projection.snapshot.ClusterChange;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.action.OfferActions;
 import dev.vitrine.ui.course.Lessons;
+import dev.vitrine.ui.course.MyClusters;
 import dev.vitrine.ui.course.Sessions;
 import dev.vitrine.ui.model.Catalogue;
 import dev.vitrine.ui.model.NewsLessons;
 import dev.vitrine.ui.model.StartingPoint;
+import dev.vitrine.ui.offer.Remedy;
 import dev.vitrine.ui.panel.NewsBar;
 import dev.vitrine.ui.run.RunView;
 import dev.vitrine.ui.run.TimeTravel;
 
+import javafx.scene.Node;
 import javafx.scene.layout.Region;
 
 import org.jspecify.annotations.Nullable;
@@ -29,7 +33,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Fills the bar below the stage from the shown moment, and runs what it requests. On the JavaFX
 /// thread.
@@ -43,11 +46,23 @@ final class NewsActions implements NewsBar.Actions {
     private final Sessions sessions;
     private final Lessons lessons;
     private final ViewTabs tabs;
+    private final OfferActions offers;
+    private final MyClusters clusters;
     private final NewsBar bar = new NewsBar(this);
     private final Region pastFrame = new Region();
     private @Nullable Headline headline;
+    private @Nullable Remedy remedy;
+    private @Nullable Findings remedyOf;
 
-    NewsActions(RunView view, Sessions sessions, Lessons lessons, ViewTabs tabs) {
+    NewsActions(
+            RunView view,
+            Sessions sessions,
+            Lessons lessons,
+            ViewTabs tabs,
+            OfferActions offers,
+            MyClusters clusters) {
+        this.offers = offers;
+        this.clusters = clusters;
         this.view = view;
         this.sessions = sessions;
         this.lessons = lessons;
@@ -86,6 +101,14 @@ final class NewsActions implements NewsBar.Actions {
                                         && !each.equals(said))
                         .count());
         String time = time();
+        if (start != null || !time.isEmpty()) {
+            remedy = null;
+            remedyOf = null;
+        } else if (!found.equals(remedyOf)) {
+            remedyOf = found;
+            remedy = Remedy.of(said, found, offers.offers()).orElse(null);
+        }
+        String action = remedy == null ? "" : remedy.text();
         pastFrame.setVisible(!time.isEmpty() && !view.travel().isOver());
         if (start != null) {
             bar.show(
@@ -96,9 +119,7 @@ final class NewsActions implements NewsBar.Actions {
                             false,
                             false,
                             "",
-                            Stream.of(StartingPoint.values())
-                                    .filter(each -> each != start)
-                                    .toList()));
+                            clusters.others().isEmpty() ? "" : say("Continue my cluster")));
         } else if (now == null) {
             bar.show(
                     new NewsBar.State(
@@ -111,7 +132,7 @@ final class NewsActions implements NewsBar.Actions {
                             false,
                             false,
                             "",
-                            List.of()));
+                            action));
         } else {
             String text =
                     view.showsSidesProperty().get()
@@ -125,7 +146,7 @@ final class NewsActions implements NewsBar.Actions {
                             canReplay(now),
                             true,
                             lesson().map(Catalogue.Entry::title).orElse(""),
-                            List.of()));
+                            action));
         }
     }
 
@@ -213,7 +234,11 @@ final class NewsActions implements NewsBar.Actions {
     }
 
     @Override
-    public void newCluster(StartingPoint start) {
-        lessons.newCluster(start, () -> {});
+    public void act(Node button) {
+        if (remedy != null) {
+            offers.run(remedy.thing(), remedy.id(), button);
+        } else if (!clusters.others().isEmpty()) {
+            clusters.continueWith(clusters.others().getFirst().folder());
+        }
     }
 }

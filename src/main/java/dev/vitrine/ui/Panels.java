@@ -11,9 +11,7 @@ import dev.vitrine.ui.panel.CollapsiblePane;
 import dev.vitrine.ui.panel.Drawer;
 import dev.vitrine.ui.panel.InspectorPanel;
 import dev.vitrine.ui.panel.MetricRow;
-import dev.vitrine.ui.panel.PictureSwitch;
 import dev.vitrine.ui.panel.SidesControls;
-import dev.vitrine.ui.panel.ZoomControl;
 import dev.vitrine.ui.run.RunView;
 
 import javafx.beans.binding.Bindings;
@@ -27,8 +25,6 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 
-import org.jspecify.annotations.Nullable;
-
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
@@ -37,9 +33,9 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// The layout with all panels: the stage with its zoom, metrics above, the lesson on the left, the
-/// inspector on the right, and the time bar and tabs below. The panels are closed at first. The
-/// preferences store those that the user opens, the open tab and the zoom.
+/// The layout with all panels: the stage, metrics above, the lesson on the left, the inspector on
+/// the right, and the time bar and tabs below. The panels are closed at first. The preferences
+/// store those that the user opens, the open tab and the zoom.
 final class Panels {
     private static final double STAGE_WIDTH_MIN = 360;
     private static final double STAGE_HEIGHT_MIN = 220;
@@ -50,7 +46,11 @@ final class Panels {
     private static final double RECORD_WIDTH_MIN = 340;
     private static final double RECORD_WIDTH_MAX = 620;
 
-    private static final double ZOOM_MARGIN = 6;
+    private static final double MARGIN = 6;
+
+    /// From this width on, the tabs stand beside the time bar.
+    private static final double ONE_ROW_FROM = 1_150;
+
     private static final String METRICS = "metrics";
 
     private final Map<Side, CollapsiblePane> folds = new EnumMap<>(Side.class);
@@ -63,13 +63,18 @@ final class Panels {
     private final RecordBrowser records;
     private final Drawer drawer;
     private final MetricRow metrics;
-    private final ZoomControl zoom;
-    private final PictureSwitch picture = new PictureSwitch();
+    private final StageChoice zoom;
+    private final StackPane overStage = new StackPane();
     private final SidesControls sides = new SidesControls();
     private Supplier<List<Node>> focusOrder = List::of;
 
     /// Whether panels are changing for projector mode or for a selection. That is not stored.
     private boolean isTemporary;
+
+    private boolean isForClick;
+
+    /// Whether the inspector stands beside the stage, because the user has asked for it.
+    private boolean isDocked;
 
     /// @param hasLesson whether a lesson is played
     /// @param isWelcome whether that lesson is the first screen
@@ -94,39 +99,15 @@ final class Panels {
         drawer = tabs.drawer();
         metrics = new MetricRow(tabs::askWhy, () -> tabs.open("charts"));
         metrics.setVisible(preferences.isOpen(METRICS));
-        zoom =
-                new ZoomControl(
-                        view.layout(),
-                        () -> {
-                            preferences.level(view.layout().chosen());
-                            view.stage().redraw();
-                        });
-        view.layout().choose(preferences.level());
-        connectPicture(view, Bindings.and(hasLesson, Bindings.not(isWelcome)));
-        folds.put(
-                Side.LEFT,
-                new CollapsiblePane(
-                        Side.LEFT, english("Hide the lesson"), english("Show the lesson"), lesson));
+        zoom = new StageChoice(view, preferences, Bindings.and(hasLesson, Bindings.not(isWelcome)));
+        sides.visibleProperty().bind(view.showsSidesProperty());
+        folds.put(Side.LEFT, new CollapsiblePane(Side.LEFT, english("Hide the lesson"), lesson));
         folds.put(
                 Side.RIGHT,
-                new CollapsiblePane(
-                        Side.RIGHT,
-                        english("Hide the inspector"),
-                        english("Show the inspector"),
-                        inspector));
+                new CollapsiblePane(Side.RIGHT, english("Hide the inspector"), inspector));
+
         folds.put(Side.BOTTOM, tabs.fold());
         appearance.onChange(this::applyStyle);
-    }
-
-    /// A lesson speaks of brokers, so only free play and the first screen have the other picture.
-    private void connectPicture(RunView view, ObservableBooleanValue teaches) {
-        picture.topicsProperty().set(preferences.showsTopics());
-        picture.topicsProperty().subscribe((was, now) -> preferences.showTopics(now));
-        picture.visibleProperty().bind(Bindings.not(teaches).and(view.showsSidesProperty().not()));
-        sides.visibleProperty().bind(view.showsSidesProperty());
-        zoom.visibleProperty()
-                .bind(picture.topicsProperty().not().or(picture.visibleProperty().not()));
-        zoom.visibleProperty().subscribe(showsBrokers -> view.showTopics(!showsBrokers));
     }
 
     /// Puts the panels and the bars into the window.
@@ -143,21 +124,40 @@ final class Panels {
             GlossaryPanel glossary) {
         regions.stagePlace()
                 .getChildren()
-                .setAll(messages.pane(), picture, sides, zoom, news.pastFrame());
+                .setAll(messages.pane(), sides, news.pastFrame(), overStage);
+        overStage.setPickOnBounds(false);
+        overStage.setMinSize(0, 0);
+        overStage.setPrefSize(0, 0);
+        overStage.getStyleClass().add("v-over-stage");
         messages.keepAbove(sides);
         StackPane.setAlignment(sides, Pos.BOTTOM_RIGHT);
-        StackPane.setMargin(sides, new Insets(0, 2 * ZOOM_MARGIN, ZOOM_MARGIN / 2, 0));
-        sides.translateXProperty().bind(zoom.widthProperty().negate());
-        messages.keepAbove(picture);
-        StackPane.setAlignment(picture, Pos.BOTTOM_LEFT);
-        StackPane.setMargin(picture, new Insets(0, 0, ZOOM_MARGIN, ZOOM_MARGIN));
-        StackPane.setAlignment(zoom, Pos.BOTTOM_RIGHT);
-        StackPane.setMargin(zoom, new Insets(0, ZOOM_MARGIN, ZOOM_MARGIN, 0));
+        StackPane.setMargin(sides, new Insets(0, 2 * MARGIN, MARGIN / 2, 0));
         BorderPane frame = regions.frame();
         hasLesson.subscribe(isPlayed -> frame.setLeft(isPlayed ? fold(Side.LEFT) : null));
-        records.shownProperty().subscribe(record -> showAtRight(frame, record));
-        VBox bars = new VBox(news.bar(), filmBar, timeBar);
-        frame.setBottom(new VBox(bars, fold(Side.BOTTOM)));
+        records.shownProperty().subscribe(_ -> placeRight(frame));
+        fold(Side.RIGHT)
+                .openProperty()
+                .subscribe(isOpen -> {
+                    isDocked = isOpen && !isForClick;
+                    placeRight(frame);
+                });
+        keepVisible(0);
+        stage.selectionProperty()
+                .subscribe((_, now) -> {
+                    if (now == null && !isDocked) {
+                        fold(Side.RIGHT).openProperty().set(false);
+                    }
+                });
+        BorderPane lastRow = new BorderPane(timeBar);
+        frame.widthProperty()
+                .map(width -> width.doubleValue() >= ONE_ROW_FROM)
+                .subscribe(isWide -> {
+                    lastRow.setRight(null);
+                    lastRow.setBottom(isWide ? null : drawer.tabs());
+                    lastRow.setRight(isWide ? drawer.tabs() : null);
+                });
+        VBox bars = new VBox(filmBar, lastRow);
+        frame.setBottom(new VBox(news.bar(), fold(Side.BOTTOM), bars));
         VBox top = new VBox(topBar, metrics);
         frame.setTop(top);
         top.heightProperty()
@@ -184,13 +184,22 @@ final class Panels {
                                 drawer.firstStop());
         followPreferences(frame);
         frame.heightProperty().subscribe(high -> drawer.room(high.doubleValue()));
-        Runnable fit = () -> drawer.others(top.getHeight() + STAGE_HEIGHT_MIN + bars.getHeight());
+        Runnable fit =
+                () ->
+                        drawer.others(
+                                top.getHeight()
+                                        + STAGE_HEIGHT_MIN
+                                        + bars.getHeight()
+                                        + news.bar().getHeight());
+        news.bar().heightProperty().subscribe(fit);
         top.heightProperty().subscribe(fit);
         bars.heightProperty().subscribe(fit);
     }
 
-    /// A record takes the place of the inspector while it is open.
-    private void showAtRight(BorderPane frame, @Nullable Region record) {
+    /// A record takes the place of the inspector while it is open. What a click has opened lies
+    /// over the stage, so that nothing on the stage moves.
+    private void placeRight(BorderPane frame) {
+        Region record = records.shownProperty().getValue();
         if (record != null) {
             record.setMinWidth(0);
             record.prefWidthProperty()
@@ -202,7 +211,15 @@ final class Panels {
                                                     RECORD_WIDTH_MIN,
                                                     RECORD_WIDTH_MAX)));
         }
-        frame.setRight(record == null ? fold(Side.RIGHT) : record);
+        Region shown = record == null ? fold(Side.RIGHT) : record;
+        shown.setMaxWidth(Region.USE_PREF_SIZE);
+        frame.setRight(null);
+        overStage.getChildren().clear();
+        if (isDocked) {
+            frame.setRight(shown);
+        } else {
+            overStage.getChildren().add(shown);
+        }
     }
 
     private Node right() {
@@ -265,7 +282,7 @@ final class Panels {
         return sides;
     }
 
-    ZoomControl zoom() {
+    StageChoice zoom() {
         return zoom;
     }
 
@@ -289,8 +306,27 @@ final class Panels {
     void inspect() {
         records.hide();
         isTemporary = true;
+        isForClick = true;
         fold(Side.RIGHT).openProperty().set(true);
+        isForClick = false;
         isTemporary = false;
+    }
+
+    /// Puts what lies over the stage at the other side.
+    ///
+    /// @param x of what the user has clicked
+    void keepVisible(double x) {
+        overStage.setAlignment(
+                x > stage.getWidth() * (1 - RECORD_SHARE) ? Pos.CENTER_LEFT : Pos.CENTER_RIGHT);
+    }
+
+    void showSettings() {
+        inspect();
+        inspector.showSettings();
+    }
+
+    boolean showsInspector() {
+        return fold(Side.RIGHT).openProperty().get();
     }
 
     /// Hides or shows the row of metrics.

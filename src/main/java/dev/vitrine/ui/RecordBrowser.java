@@ -222,6 +222,7 @@ final class RecordBrowser implements RecordActions, RecordPanel.Listener {
         sent = record;
         CompletableFuture<Session> done =
                 current.attempt(
+                        say("Send a record"),
                         now -> now.perform(new Action.SendRecord(record)),
                         Undo.Step.never(say("A record that was sent stays in its log.")));
         Futures.onSuccess(done, this::tellWhere);

@@ -2,6 +2,7 @@ package dev.vitrine.ui;
 
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.ui.course.LessonLayout;
+import dev.vitrine.ui.course.Sessions;
 import dev.vitrine.ui.panel.BusyNotice;
 import dev.vitrine.ui.panel.MetricRow;
 import dev.vitrine.ui.panel.TimeBar;
@@ -14,6 +15,7 @@ import dev.vitrine.ui.run.Session;
 record RunFollower(
         RunView view,
         CurrentSession current,
+        Sessions sessions,
         RunIncidents incidents,
         BusyNotice busy,
         TimeBar timeBar,
@@ -49,6 +51,7 @@ record RunFollower(
     @Override
     public void onTick() {
         incidents.update();
+        sessions.observe();
         if (view.isShown()) {
             timeBar.show(view.time(incidents.marks(), incidents.news()));
             news.show();

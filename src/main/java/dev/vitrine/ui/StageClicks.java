@@ -5,7 +5,7 @@ import dev.vitrine.picture.logs.RecordLink;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.projection.snapshot.Subject;
-import dev.vitrine.ui.action.RemoveActions;
+import dev.vitrine.ui.action.StageMenu;
 import dev.vitrine.ui.draw.DrawingView;
 
 import javafx.geometry.Point2D;
@@ -15,11 +15,7 @@ import javafx.scene.control.MenuItem;
 
 /// Opens what a click on the stage asks for: a form, a record, a list of clients, or the inspector.
 record StageClicks(
-        DrawingView stage,
-        TopBar bar,
-        Panels panels,
-        RecordBrowser records,
-        RemoveActions removing) {
+        DrawingView stage, TopBar bar, Panels panels, RecordBrowser records, StageMenu offers) {
     /// The clients that a menu lists.
     private static final int LISTED_MAX = 30;
 
@@ -29,12 +25,15 @@ record StageClicks(
             switch (button) {
                 case StageButton.AddProducer _ -> bar.askForProducer();
                 case StageButton.AddConsumer _ -> bar.askForConsumer();
-                case StageButton.Crash(String client) -> removing.crash(client);
-                case StageButton.Restart(String client) -> removing.restart(client);
+                case StageButton.Crash(String client) ->
+                        offers.run(new Subject.OfClient(client), "kill");
+                case StageButton.Restart(String client) ->
+                        offers.run(new Subject.OfClient(client), "restart");
                 case StageButton.More more -> list(element.id(), more);
             }
             return true;
         }
+        panels.keepVisible(element.bounds().right());
         if (element.value() instanceof RecordLink link) {
             records.show(link.place());
             return true;
@@ -60,6 +59,7 @@ record StageClicks(
             item.setMnemonicParsing(false);
             item.setOnAction(event -> {
                 stage.selectionProperty().set(hidden.subject());
+                panels.keepVisible(stage.getWidth());
                 panels.inspect();
             });
             menu.getItems().add(item);

@@ -1,46 +1,48 @@
 package dev.vitrine.ui;
 
+import javafx.scene.control.ContextMenu;
+import javafx.geometry.Side;
 import static dev.vitrine.text.Texts.say;
 
-import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.ui.course.RunTitle;
 import dev.vitrine.ui.model.ClusterStatus;
 import dev.vitrine.ui.model.Forms;
 import dev.vitrine.ui.model.PortOffer;
-import dev.vitrine.ui.model.StartingPoint;
 import dev.vitrine.ui.panel.AddressButton;
 import dev.vitrine.ui.panel.AddressButton.Size;
 import dev.vitrine.ui.panel.Chip;
 import dev.vitrine.ui.panel.PanelParts;
 import dev.vitrine.ui.panel.ResponsiveRow;
 import dev.vitrine.ui.theme.Fxml;
-import dev.vitrine.ui.theme.LiveText;
+import dev.vitrine.ui.theme.Styles;
 
+import javafx.css.PseudoClass;
 import javafx.fxml.FXML;
+import javafx.scene.Group;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.CustomMenuItem;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
-import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.DataFormat;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
 import javafx.scene.text.Text;
 import javafx.scene.text.TextFlow;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/// The bar at the top, as `top-bar.fxml` lays it out: the current lesson, problems, controller,
-/// address, buttons to add things, and a menu. In a narrow window it shortens its parts in the
-/// order of [#steps]. What no longer fits moves into a menu.
+/// The bar at the top, as `top-bar.fxml` lays it out. In a narrow window it shortens its parts in
+/// the order of [#steps].
 @SuppressWarnings("NullAway.Init")
 final class TopBar implements RunTitle {
     /// A lesson's title keeps this width until all other parts are shortened.
@@ -49,159 +51,155 @@ final class TopBar implements RunTitle {
     /// Below this width the title ends in an ellipsis.
     private static final double BREADCRUMB_MIN = 110;
 
+    private static final double MEANING_WIDTH = 380;
+    private static final PseudoClass TIGHT = PseudoClass.getPseudoClass("tight");
+
     /// The topic in client commands while there is none.
     private static final String FIRST_TOPIC = "orders";
 
     @FXML private ResponsiveRow row;
-    @FXML private Label brand;
+    @FXML private Region logo;
     @FXML private Button backToLesson;
     @FXML private Button lessons;
-    @FXML private MenuButton newCluster;
+    @FXML private MenuButton cluster;
+    @FXML private Button undo;
+    @FXML private MenuButton problems;
     @FXML private Chip breadcrumb;
-    @FXML private Chip timings;
-    @FXML private Chip violated;
-    @FXML private Chip brokersDown;
-    @FXML private Chip offline;
-    @FXML private Chip underReplicated;
-    @FXML private Chip rebalances;
-    @FXML private Chip lag;
     @FXML private TextFlow controller;
     @FXML private Text controllerNode;
     @FXML private Text epochWord;
     @FXML private Text controllerEpoch;
     @FXML private AddressButton bootstrap;
-    @FXML private Button kafkaPort;
-    @FXML private MenuButton rest;
-    @FXML private Button addBroker;
-    @FXML private Button addTopic;
-    @FXML private Button addProducer;
-    @FXML private Button addConsumer;
-    @FXML private Button addRecord;
+    @FXML private MenuItem addBroker;
+    @FXML private MenuItem addTopic;
+    @FXML private MenuItem addProducer;
+    @FXML private MenuItem addConsumer;
+    @FXML private MenuItem addRecord;
+    @FXML private MenuItem addFault;
     @FXML private MenuButton add;
     @FXML private MenuButton look;
 
     private final Tooltip controllerTip = new Tooltip();
     private ClusterStatus status = ClusterStatus.NOTHING;
     private boolean controllerAway;
-    private PortOffer ports = PortOffer.NONE;
+    private String undone = "";
+    private String back = ""; private Supplier<List<MenuItem>> startingPoints = List::of;
+    private Runnable onViolated = () -> {};
+    private Consumer<ClusterStatus.Trouble> onTrouble = _ -> {};
     private Consumer<String> copied = _ -> {};
 
     /// Shows where the user is, again.
     private Runnable place = () -> {};
 
-    /// Shows the timings in use, again.
-    private Runnable timing = () -> {};
-
     TopBar() {
         Fxml.load("top-bar.fxml", this);
         Tooltip.install(controller, controllerTip);
-        rest.setOnShowing(event -> rest.getItems().setAll(overflowItems()));
+        problems.setOnShowing(
+                _ -> problems.getItems().setAll(troubles().stream().map(this::item).toList()));
         // JavaFX does not open a menu without items.
-        rest.getItems().setAll(new MenuItem(""));
-        for (Button button : adders()) {
-            MenuItem item = new MenuItem();
-            item.textProperty()
-                    .bind(button.textProperty().map(text -> text.replace("+", "").strip()));
-            item.setOnAction(event -> button.fire());
-            add.getItems().add(item);
-        }
+        problems.getItems().setAll(new MenuItem(""));
+        undoes("");
         breadcrumb(() -> say("Free play"));
         show(status);
         row.setSteps(steps());
     }
 
-    /// What is shortened in a narrow window, least important first. Problems are last.
+    /// What is shortened in a narrow window, least important first.
     private List<Consumer<Boolean>> steps() {
         return List.of(
-                taken -> PanelParts.show(brand, !taken),
                 breadcrumb::brief,
-                taken -> bootstrap.size(taken ? Size.PORT : Size.ADDRESS),
                 taken -> {
                     PanelParts.show(epochWord, !taken);
                     PanelParts.show(controllerEpoch, !taken);
-                },
-                taken -> PanelParts.show(kafkaPort, ports.hasButton() && !taken),
-                taken ->
-                        List.of(
-                                        violated,
-                                        brokersDown,
-                                        offline,
-                                        underReplicated,
-                                        rebalances,
-                                        lag,
-                                        timings)
-                                .forEach(chip -> chip.brief(taken)),
-                taken -> away(timings, taken),
-                taken -> PanelParts.show(addRecord, !taken),
-                taken -> {
-                    List.of(addBroker, addTopic, addProducer, addConsumer)
-                            .forEach(button -> PanelParts.show(button, !taken));
-                    PanelParts.show(add, taken);
                 },
                 taken -> {
                     controllerAway = taken;
                     showController();
                 },
+                taken -> bootstrap.size(taken ? Size.PORT : Size.ADDRESS),
                 taken -> breadcrumb.shrinksTo(taken ? BREADCRUMB_MIN : BREADCRUMB_GOOD),
+                taken -> problems.setText(worst(taken)),
+                breadcrumb::away,
+                taken -> undo.setText(taken ? say("Undo") : undoText()),
                 taken -> bootstrap.size(taken ? Size.SIGN : Size.PORT),
-                taken -> away(breadcrumb, taken),
-                taken -> away(lag, taken),
-                taken -> away(rebalances, taken),
-                taken -> away(underReplicated, taken),
-                taken -> away(offline, taken),
                 taken -> {
-                    bootstrap.setVisible(!taken);
-                    showRest();
+                    PanelParts.show(logo, !taken);
+                    look.setText(taken ? "" : say("View"));
                 },
-                taken -> PanelParts.show(newCluster, lessons.isVisible() && !taken),
-                taken -> away(violated, taken));
+                taken -> problems.setText(taken ? "! " + troubles().size() : worst(true)),
+                taken -> add.setText(taken ? "+" : say("+  Add")),
+                taken -> undo.setText(taken ? "↩" : say("Undo")),
+                taken -> backToLesson.setText(taken ? "‹" : back),
+                taken -> row.pseudoClassStateChanged(TIGHT, taken));
     }
 
-    private void away(Chip chip, boolean away) {
-        chip.away(away);
-        showRest();
+    /// The worst first.
+    private List<ClusterStatus.Trouble> troubles() {
+        return Stream.of(
+                        status.violated(),
+                        status.brokersDown(),
+                        status.offline(),
+                        status.underReplicated(),
+                        status.rebalances(),
+                        status.lag())
+                .filter(each -> !each.text().isEmpty())
+                .toList();
+    }
+
+    private String worst(boolean inShort) {
+        List<ClusterStatus.Trouble> all = troubles();
+        return all.isEmpty()
+                ? ""
+                : inShort
+                        ? all.getFirst().inShort()
+                                + (all.size() > 1 ? "  +" + (all.size() - 1) : "")
+                        : all.stream()
+                                .map(ClusterStatus.Trouble::text)
+                                .collect(Collectors.joining(" · "));
+    }
+
+    private MenuItem item(ClusterStatus.Trouble trouble) {
+        Label meaning = PanelParts.text(trouble.meaning(), Styles.MUTED);
+        meaning.setPrefWidth(MEANING_WIDTH);
+        MenuItem item =
+                new CustomMenuItem(
+                        new Group(
+                                new VBox(PanelParts.text(trouble.text(), Styles.STRONG), meaning)));
+        item.setText(trouble.text());
+        item.setOnAction(
+                trouble.equals(status.violated())
+                        ? _ -> onViolated.run()
+                        : _ -> onTrouble.accept(trouble));
+        return item;
+    }
+
+    /// @param action its name; empty if there is nothing to undo
+    void undoes(String action) {
+        undone = action;
+        undo.setDisable(action.isEmpty());
+        undo.setTooltip(new Tooltip(undoText()));
+        undo.setAccessibleText(undoText());
+        row.fit();
+    }
+
+    private String undoText() {
+        return undone.isEmpty() ? say("Undo") : say("Undo: %s", undone);
+    }
+
+    void onUndo(Runnable action) {
+        undo.setOnAction(_ -> action.run());
+    }
+
+    MenuButton clusterMenu() {
+        return cluster;
+    }
+
+    void onAddFault(Consumer<Node> form) {
+        onAdd(addFault, form);
     }
 
     private void showController() {
         PanelParts.show(controller, !controllerAway && !status.controllerEpoch().isEmpty());
-        showRest();
-    }
-
-    private void showRest() {
-        PanelParts.show(rest, !chipsAway().isEmpty() || !bootstrap.isVisible());
-    }
-
-    /// The texts of hidden chips.
-    private List<String> chipsAway() {
-        List<String> text = new ArrayList<>();
-        for (Chip chip :
-                List.of(breadcrumb, timings, violated, offline, underReplicated, rebalances, lag)) {
-            if (chip.isAway()) {
-                text.add(chip.text());
-            }
-        }
-        if (controllerAway && !status.controllerEpoch().isEmpty()) {
-            text.add(status.controller());
-        }
-        return text;
-    }
-
-    private List<MenuItem> overflowItems() {
-        List<MenuItem> items = new ArrayList<>();
-        for (String text : chipsAway()) {
-            items.add(new CustomMenuItem(new Label(text), false));
-        }
-        if (!bootstrap.isVisible()) {
-            if (!items.isEmpty()) {
-                items.add(new SeparatorMenuItem());
-            }
-            items.addAll(bootstrap.lines());
-        }
-        return items;
-    }
-
-    private List<Button> adders() {
-        return List.of(addBroker, addTopic, addProducer, addConsumer, addRecord);
     }
 
     ResponsiveRow row() {
@@ -214,22 +212,10 @@ final class TopBar implements RunTitle {
 
     // ---- what can be added ---------------------------------------------------------------------
 
-    void onNewCluster(Consumer<StartingPoint> action) {
-        for (StartingPoint start : StartingPoint.values()) {
-            MenuItem item = new MenuItem();
-            LiveText.keep(item.textProperty(), start::title);
-            item.setId("new-cluster-" + start.id());
-            item.setOnAction(event -> action.accept(start));
-            newCluster.getItems().add(item);
-        }
-    }
+/// Opens a menu with only the starting points.
+void offerNewCluster() { if (lessons.isVisible()) { new ContextMenu(startingPoints.get().toArray(MenuItem[]::new)).show(cluster, Side.BOTTOM, 0, 0); } }
 
-    void offerNewCluster() {
-        if (newCluster.isVisible()) {
-            newCluster.requestFocus();
-            newCluster.show();
-        }
-    }
+void setStartingPoints(Supplier<List<MenuItem>> items) { startingPoints = items; }
 
     void onAddBroker(Runnable action) {
         addBroker.setOnAction(event -> action.run());
@@ -254,7 +240,7 @@ final class TopBar implements RunTitle {
 
     /// The button below which the form for a record opens.
     Node recordButton() {
-        return addRecord.isVisible() ? addRecord : look;
+        return add;
     }
 
     /// Opens the form of the button that adds a producer.
@@ -266,13 +252,15 @@ final class TopBar implements RunTitle {
         addConsumer.fire();
     }
 
-    private void onAdd(Button button, Consumer<Node> form) {
-        button.setOnAction(event -> form.accept(button.isVisible() ? button : add));
+    private void onAdd(MenuItem item, Consumer<Node> form) {
+        item.setOnAction(event -> form.accept(add));
     }
 
     /// @param text of the button that returns to the lesson view; empty hides it
     void backToLesson(String text) {
+        back = text;
         backToLesson.setText(text);
+        backToLesson.setAccessibleText(text);
         PanelParts.show(backToLesson, !text.isEmpty());
         row.fit();
     }
@@ -282,10 +270,10 @@ final class TopBar implements RunTitle {
         lessons.setOnAction(event -> action.run());
     }
 
-    /// Shows the buttons for the course and for a new cluster, or hides them in a lesson.
+    /// Shows the button for the course, or hides it in a lesson.
     void offerLessons(boolean shown) {
         PanelParts.show(lessons, shown);
-        PanelParts.show(newCluster, shown);
+
         row.fit();
     }
 
@@ -316,51 +304,27 @@ final class TopBar implements RunTitle {
     /// Shows all texts with values again, in another language.
     void renew() {
         place.run();
-        timing.run();
+        undoes(undone);
         show(status);
-    }
-
-    /// Shows the timings in use, and Kafka's defaults in the tooltip.
-    @Override
-    public void timings(TimingPreset used) {
-        timing = () -> showTimings(used);
-        timing.run();
-        row.fit();
     }
 
     @Override
     public void ports(PortOffer offer) {
-        ports = offer;
+
         bootstrap.offer(offer);
         row.fit();
     }
 
     /// @param action receives true for `localhost:9092`, and false for Vitrine's own port
     void onPort(Consumer<Boolean> action) {
-        kafkaPort.setOnAction(event -> action.accept(true));
-        bootstrap.setOnPort(action);
-    }
 
-    private void showTimings(TimingPreset used) {
-        String table =
-                TimingPreset.table().stream()
-                        .map(each ->
-                                say(
-                                        "%s  %s → %s ms",
-                                        each.setting(), each.productionMs(), each.ms(used)))
-                        .collect(
-                                Collectors.joining("\n", say("Kafka's default → here") + "\n", ""));
-        timings.show(say("%s timings", used.word()), used.word(), table);
+        bootstrap.setOnPort(action);
     }
 
     void show(ClusterStatus next) {
         status = next;
-        tell(violated, next.violated());
-        tell(brokersDown, next.brokersDown());
-        tell(offline, next.offline());
-        tell(underReplicated, next.underReplicated());
-        tell(rebalances, next.rebalances());
-        tell(lag, next.lag());
+        PanelParts.show(problems, !troubles().isEmpty());
+        problems.setAccessibleText(worst(false));
         controllerNode.setText(
                 next.controllerNode().isEmpty() ? say("none") : next.controllerNode());
         controllerEpoch.setText(next.controllerEpoch());
@@ -371,27 +335,14 @@ final class TopBar implements RunTitle {
         row.fit();
     }
 
-    /// @param action shows the timings of this cluster and Kafka's defaults
-    void onTimings(Runnable action) {
-        timings.setOnPress(action);
-    }
-
     /// @param action shows the violations
     void onViolated(Runnable action) {
-        violated.setOnPress(action);
+        onViolated = action;
     }
 
     /// @param action shows the moment when a problem started
     void onTrouble(Consumer<ClusterStatus.Trouble> action) {
-        brokersDown.setOnPress(() -> action.accept(status.brokersDown()));
-        offline.setOnPress(() -> action.accept(status.offline()));
-        underReplicated.setOnPress(() -> action.accept(status.underReplicated()));
-        rebalances.setOnPress(() -> action.accept(status.rebalances()));
-        lag.setOnPress(() -> action.accept(status.lag()));
-    }
-
-    private static void tell(Chip chip, ClusterStatus.Trouble trouble) {
-        chip.show(trouble.text(), trouble.inShort(), trouble.meaning());
+        onTrouble = action;
     }
 
     /// Puts the cluster's address on the clipboard.

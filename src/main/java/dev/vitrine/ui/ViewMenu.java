@@ -9,7 +9,9 @@ import dev.vitrine.ui.glossary.GlossaryPanel;
 import dev.vitrine.ui.lecture.Lecture;
 import dev.vitrine.ui.panel.PanelIcon;
 
+import javafx.geometry.Side;
 import javafx.scene.control.CheckMenuItem;
+import javafx.scene.control.Menu;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.RadioMenuItem;
@@ -39,8 +41,16 @@ record ViewMenu(
 
     private List<MenuItem> items(GlossaryPanel glossary) {
         List<MenuItem> items = new ArrayList<>();
+        if (panels.areShown()) {
+            items.addAll(panels.zoom().items());
+            CheckMenuItem inspector = new CheckMenuItem(say("Inspector  (F9)"));
+            inspector.setId("show-inspector");
+            inspector.setSelected(panels.showsInspector());
+            inspector.setOnAction(event -> panels.toggle(Side.RIGHT));
+            items.addAll(List.of(inspector, new SeparatorMenuItem()));
+        }
         addChoices(
-                items,
+                submenu(items, say("Colours")),
                 List.of(WindowPreferences.Look.values()),
                 appearance.look(),
                 each ->
@@ -50,9 +60,8 @@ record ViewMenu(
                             case LIGHT -> say("Light");
                         },
                 appearance::setLook);
-        items.add(new SeparatorMenuItem());
         addChoices(
-                items,
+                submenu(items, say("Size")),
                 Appearance.PERCENTS,
                 appearance.percent(),
                 percent -> percent + " %",
@@ -73,9 +82,8 @@ record ViewMenu(
             measure.setId("measure-lesson");
             items.add(measure);
         }
-        items.add(new SeparatorMenuItem());
         addChoices(
-                items,
+                submenu(items, say("Motion")),
                 List.of(WindowPreferences.Motion.values()),
                 appearance.motion(),
                 each ->
@@ -119,5 +127,11 @@ record ViewMenu(
             item.setOnAction(event -> chosen.accept(each));
             items.add(item);
         }
+    }
+
+    private static List<MenuItem> submenu(List<MenuItem> items, String text) {
+        Menu menu = new Menu(text);
+        items.add(menu);
+        return menu.getItems();
     }
 }

@@ -66,12 +66,8 @@ final class ViewTabs {
             why.ask(line);
             open(why.id());
         });
-        fold =
-                new CollapsiblePane(
-                        Side.BOTTOM,
-                        english("Hide events and views"),
-                        english("Show events and views"),
-                        drawer);
+        fold = new CollapsiblePane(Side.BOTTOM, english("Hide events and views"), drawer);
+
         fold.openProperty().subscribe(isOpen -> drawer.setFolded(!isOpen));
         drawer.setOnTab(() -> fold.openProperty().set(true));
     }

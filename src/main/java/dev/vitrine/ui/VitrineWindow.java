@@ -7,10 +7,11 @@ import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.text.Language;
 import dev.vitrine.text.Texts;
 import dev.vitrine.ui.action.AddActions;
-import dev.vitrine.ui.action.BrokerActions;
 import dev.vitrine.ui.action.FaultActions;
 import dev.vitrine.ui.action.InspectorActions;
-import dev.vitrine.ui.action.RemoveActions;
+import dev.vitrine.ui.action.OfferActions;
+import dev.vitrine.ui.action.StageDrag;
+import dev.vitrine.ui.action.StageMenu;
 import dev.vitrine.ui.action.TimeActions;
 import dev.vitrine.ui.catalogue.CoursePage;
 import dev.vitrine.ui.common.Appearance;
@@ -29,6 +30,7 @@ import dev.vitrine.ui.course.FreePlaySides;
 import dev.vitrine.ui.course.LessonFocus;
 import dev.vitrine.ui.course.LessonLayout;
 import dev.vitrine.ui.course.Lessons;
+import dev.vitrine.ui.course.MyClusters;
 import dev.vitrine.ui.course.Sessions;
 import dev.vitrine.ui.course.StageRecordings;
 import dev.vitrine.ui.course.StartOptions;
@@ -79,7 +81,6 @@ public final class VitrineWindow implements AutoCloseable {
     final CurrentSession current = new CurrentSession(commands, notifications, view.travel());
     private final FaultActions faults = new FaultActions(current);
     private final AddActions adding = new AddActions(current, notifications);
-    private final RemoveActions removing = new RemoveActions(current, notifications);
     private final RunIncidents incidents =
             new RunIncidents(view.travel(), view::now, view.model(), notifications);
     private final AddPopovers popovers =
@@ -97,7 +98,7 @@ public final class VitrineWindow implements AutoCloseable {
     private final TimeActions time;
     private final TimeBar timeBar;
     private final Films films;
-    private final BrokerActions brokers;
+    private final StageMenu stageMenu;
     final Lessons lessons;
     private final NewsActions news;
     private final Challenges challenges;
@@ -158,26 +159,30 @@ public final class VitrineWindow implements AutoCloseable {
         timeBar = new TimeBar(time, ZoneId.systemDefault());
         films = new Films(timeBar, travel, files, commands, notifications, model, view.layout());
         FaultForms forms = new FaultForms(popovers, model, faults::apply, faults::end);
-        timeBar.onLinks(forms::links);
-        InspectorActions inspecting =
-                new InspectorActions(
+        bar.onAddFault(forms::links);
+        OfferActions offers =
+                new OfferActions(
                         model,
                         current,
                         popovers,
-                        faults,
-                        removing,
-                        records,
-                        tabs::askWhy,
-                        () -> tabs.open("wire"));
-        InspectorPanel inspector = new InspectorPanel(model, inspecting, forms);
-        brokers = new BrokerActions(model, faults, inspector, view.stage(), notifications);
+                        notifications,
+                        new OfferPages(
+                                view, current, tabs, records, popovers, forms, this::showSettings));
+        InspectorPanel inspector =
+                new InspectorPanel(model, new InspectorActions(model, current, records), offers);
+        stageMenu = new StageMenu(view.stage(), offers);
+        new StageDrag(view.stage(), offers, stageMenu).install();
 
         // The lessons.
         LessonLibrary translated = options.inItsLanguage(library, preferences);
         lessons = new Lessons(translated, preferences, lesson, sessions, commands, notifications);
         bar.onPort(kafkaPort ->
                 lessons.newCluster(StartingPoint.EMPTY, () -> choice.useKafkaPort(kafkaPort)));
-        news = new NewsActions(view, sessions, lessons, tabs);
+        MyClusters clusters =
+                new MyClusters(choice, sessions, lessons, current, files, commands, notifications);
+        new ClusterMenu(clusters, overlays, start -> lessons.newCluster(start, () -> {}))
+                .fill(bar, timeBar.runItems(), current);
+        news = new NewsActions(view, sessions, lessons, tabs, offers, clusters);
         challenges = new Challenges(sessions, lesson, current, notifications, runFiles);
         comparisons = new Comparisons(lesson, overlays, exports, appearance);
         UserLessons own = new UserLessons(lessons, travel, files, exports, commands, notifications);
@@ -204,7 +209,7 @@ public final class VitrineWindow implements AutoCloseable {
                         regions.frame(),
                         actions,
                         current,
-                        brokers::act,
+                        faults::press,
                         tabs::createPictures,
                         glossary(stages),
                         notifications::cover);
@@ -261,6 +266,7 @@ public final class VitrineWindow implements AutoCloseable {
                 new RunFollower(
                         view,
                         current,
+                        sessions,
                         incidents,
                         busy,
                         timeBar,
@@ -308,16 +314,16 @@ public final class VitrineWindow implements AutoCloseable {
         StageLight light = new StageLight(view.stage(), regions.stagePlace());
         tabs.console().setOnPoint(light::show);
         lesson.references().pointedProperty().subscribe(light::show);
-        view.stage().setOnAction(brokers::act);
-        StageClicks clicks = new StageClicks(view.stage(), bar, panels, records, removing);
+
+        StageClicks clicks = new StageClicks(view.stage(), bar, panels, records, stageMenu);
         view.layout().setOnPress(clicks::press);
         view.flow().setOnPress(clicks::press);
         FreePlaySides sides = new FreePlaySides(forks, view, lessons, popovers);
-        timeBar.onSides(sides::choose);
+        timeBar.onSides(() -> sides.choose(bar.clusterMenu()));
         panels.sides().onChange(sides::choose);
         panels.sides().onOneCluster(sides::keepLeft);
         tabs.logs().setActions(records);
-        tabs.drawer().setOnAction(brokers::act);
+        tabs.drawer().setOnAction(faults::press);
         tabs.drawer().setOnMoment(line -> incidents.goTo(line.atMs(), line.about()));
         layout.onOpen(challenges::refresh);
         layout.onExplore(lecture::end);
@@ -334,13 +340,14 @@ public final class VitrineWindow implements AutoCloseable {
     private void connectTopBar() {
         view.model().headlineProperty().subscribe(bar::show);
         bar.onTrouble(trouble -> incidents.goTo(trouble.fromMs(), trouble.about()));
-        bar.onNewCluster(news::newCluster);
+        bar.onUndo(current::undo);
+        current.undoNameProperty().subscribe(bar::undoes);
         bar.onAddBroker(adding::addBroker);
         bar.onAddTopic(popovers::topic);
         bar.onAddProducer(popovers::producer);
         bar.onAddConsumer(popovers::consumer);
         bar.onAddRecord(records::send);
-        bar.onTimings(overlays::showTimings);
+
         bar.onViolated(tabs::openChecks);
         bar.onCopied(notifications::info, view.model()::snapshot);
         bar.onLessons(course::show);
@@ -383,9 +390,8 @@ public final class VitrineWindow implements AutoCloseable {
                 new KeyActions(
                         view.model(),
                         current,
-                        brokers,
+                        stageMenu,
                         faults,
-                        removing,
                         news,
                         time,
                         view.travel(),
@@ -412,7 +418,7 @@ public final class VitrineWindow implements AutoCloseable {
         bar.renew();
         timeBar.renew();
         films.bar().renew();
-        panels.zoom().show();
+
         view.show(view.model().snapshot(), view.model().nowMs());
     }
 
@@ -420,6 +426,10 @@ public final class VitrineWindow implements AutoCloseable {
 
     private void showError(String sentence) {
         notifications.error(sentence);
+    }
+
+    private void showSettings() {
+        panels.showSettings();
     }
 
     private void showCourse() {
@@ -454,6 +464,10 @@ public final class VitrineWindow implements AutoCloseable {
         new FirstRun(lessons, sessions, layout, runFiles, bar, preferences, course::show)
                 .start(options);
         regions.addFrameWhenShown();
+        on.setOnCloseRequest(event -> {
+            event.consume();
+            sessions.askBeforeEnd(on::close);
+        });
         windowStage()
                 .showEmptyFirst(
                         on,

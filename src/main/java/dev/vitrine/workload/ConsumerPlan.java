@@ -473,4 +473,24 @@ public record ConsumerPlan(
             ClientSettings.checkTogether(this);
         }
     }
+
+    /// A second consumer like this one. It gets its own ids, or it would fence this one.
+    public ConsumerPlan another(String otherName) {
+        Map<String, String> own = new TreeMap<>(settings);
+        own.computeIfPresent("group.instance.id", (_, _) -> otherName);
+        return new ConsumerPlan(
+                otherName,
+                group,
+                topics,
+                commit,
+                processingMs,
+                stuckAfter,
+                failures,
+                output.isTransactional()
+                        ? new Output(output.topic(), otherName, output.countsBy())
+                        : output,
+                share,
+                login,
+                own);
+    }
 }

@@ -183,4 +183,23 @@ public record ProducerPlan(
                             + recordsPerSecond);
         }
     }
+
+    /// Only `all` is idempotent, as by Kafka's default.
+    public ProducerPlan withAcks(String changed) {
+        return changed.equals(acks)
+                ? this
+                : new ProducerPlan(
+                        name,
+                        topic,
+                        partition,
+                        changed,
+                        changed.equals("all"),
+                        keys,
+                        values,
+                        recordBytes,
+                        filling,
+                        recordsPerSecond,
+                        login,
+                        settings);
+    }
 }

@@ -57,8 +57,8 @@ public final class Workload implements AutoCloseable {
     private final Map<String, LessonProducer> producers = new TreeMap<>();
     private final Map<String, ReadingClient> consumers = new TreeMap<>();
 
-    /// Of the consumers that started last.
-    private final SequencedMap<String, ConsumerPlan> startedPlans = new LinkedHashMap<>();
+    /// The [ProducerPlan] or [ConsumerPlan] of the clients that started last.
+    private final SequencedMap<String, Record> startedPlans = new LinkedHashMap<>();
 
     private final Set<String> heldRates = new HashSet<>();
     private boolean closed;
@@ -124,6 +124,7 @@ public final class Workload implements AutoCloseable {
         LessonProducer started =
                 new LessonProducer(plan, bootstrapOf(plan.login()), run, ledger, clock, events);
         producers.put(plan.name(), started);
+        remember(plan.name(), plan);
         started.start(heldRates.remove(plan.name()));
         relay(plan.name());
         return started;
@@ -150,6 +151,7 @@ public final class Workload implements AutoCloseable {
             LessonProducer next =
                     new LessonProducer(plan, bootstrapOf(plan.login()), run, ledger, clock, events);
             producers.put(plan.name(), next);
+            remember(plan.name(), plan);
             next.startAfter(before, isPaused);
             relay(plan.name());
         }
@@ -162,10 +164,7 @@ public final class Workload implements AutoCloseable {
         checkFree(plan.name());
         ReadingClient started = newConsumer(plan);
         consumers.put(plan.name(), started);
-        startedPlans.putLast(plan.name(), plan);
-        if (startedPlans.size() > CLIENTS_MAX) {
-            startedPlans.pollFirstEntry();
-        }
+        remember(plan.name(), plan);
         started.start();
         return started;
     }
@@ -335,7 +334,24 @@ public final class Workload implements AutoCloseable {
     /// Also of a consumer that has ended lately; else null.
     public synchronized @Nullable ConsumerPlan lastConsumerPlan(String name) {
         ConsumerPlan running = consumerPlan(name);
-        return running == null ? startedPlans.get(name) : running;
+        return running == null && startedPlans.get(name) instanceof ConsumerPlan last
+                ? last
+                : running;
+    }
+
+    /// Also of a producer that has ended lately; else null.
+    public synchronized @Nullable ProducerPlan lastProducerPlan(String name) {
+        ProducerPlan running = producerPlan(name);
+        return running == null && startedPlans.get(name) instanceof ProducerPlan last
+                ? last
+                : running;
+    }
+
+    private void remember(String name, Record plan) {
+        startedPlans.putLast(name, plan);
+        if (startedPlans.size() > CLIENTS_MAX) {
+            startedPlans.pollFirstEntry();
+        }
     }
 
     /// The names of the running clients.

@@ -92,7 +92,7 @@ final class TextsTest {
 
     @Test
     void everyTextInFxmlCanBeTranslated() throws IOException {
-        assertThat(FxmlTexts.read().bare()).as("texts without LiveText").containsOnly("Vitrine");
+        assertThat(FxmlTexts.read().bare()).as("texts without LiveText").isEmpty();
     }
 
     /// The English texts, each with the class or file that has it.

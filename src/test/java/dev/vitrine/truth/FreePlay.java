@@ -1,5 +1,6 @@
 package dev.vitrine.truth;
 
+import dev.vitrine.ui.offer.Offers;
 import dev.vitrine.event.Event;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.lesson.TimingPreset;
@@ -166,5 +167,9 @@ final class FreePlay implements AutoCloseable {
         run.close();
         hands.shutdownNow();
         events.close();
+    }
+
+    Offers offers(Snapshot shown) {
+        return new Offers(shown, run);
     }
 }

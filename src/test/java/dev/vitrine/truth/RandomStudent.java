@@ -1,7 +1,12 @@
 package dev.vitrine.truth;
 
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.ui.offer.Offers;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.lesson.file.LessonWriter;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.live.NodeStatus;
+import dev.vitrine.ui.offer.Offer;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -81,6 +86,44 @@ final class RandomStudent {
                                     ? producer(any(ORDERS, "prices"))
                                     : consumer(any(ORDERS, ORDERS, ORDERS, "prices"));
         };
+    }
+
+    /// Plans what an item in the menu of a thing does. The topics and disks stay.
+    void useMenu(Offers offers) {
+        if (!planned.isEmpty()) {
+            return;
+        }
+        Snapshot now = offers.now();
+        List<? extends Subject> things =
+                any(
+                        List.of(
+                                now.nodes().stream()
+                                        .map(it -> new Subject.OfNode(it.id()))
+                                        .toList(),
+                                List.of(new Subject.OfTopic(ORDERS)),
+                                List.of(new Subject.OfReplica(ORDERS, 0, any(1, 2, 3))),
+                                now.groups().stream()
+                                        .map(it -> new Subject.OfGroup(it.name()))
+                                        .toList(),
+                                now.clients().stream()
+                                        .map(it -> new Subject.OfClient(it.name()))
+                                        .toList()));
+        List<Offer> all =
+                things.stream()
+                        .flatMap(it -> offers.of(it).stream())
+                        .flatMap(Offer::flat)
+                        .filter(it ->
+                                !it.actions().isEmpty()
+                                        && !List.of("wipe", "delete-topic").contains(it.id()))
+                        .toList();
+        if (!all.isEmpty()) {
+            any(all).actions()
+                    .forEach(each ->
+                            planned.add(
+                                    each instanceof Action.Break
+                                            ? each.text()
+                                            : LessonWriter.line(each).replace('"', '\'')));
+        }
     }
 
     /// What ends all faults.

@@ -43,6 +43,7 @@ import java.util.stream.Stream;
 /// `-Dseeds=100..299` chooses the seeds.
 final class TruthTest {
     private static final int ACTIONS = 14;
+    private static final int MENU_ACTIONS = 8;
     private static final long LOOK_MS = 470;
 
     /// A statement may be false for fewer looks in a row: the witness, the clients and the events
@@ -93,6 +94,10 @@ final class TruthTest {
             Moment now = watch(play, 2_000);
             for (int i = 0; i < ACTIONS; i++) {
                 screen.choose(student.picture());
+                now = answered(play, student.next(now.truth()), student.pauseMs());
+            }
+            for (int i = 0; i < MENU_ACTIONS; i++) {
+                student.useMenu(play.offers(now.shown()));
                 now = answered(play, student.next(now.truth()), student.pauseMs());
             }
             checkNews(healed(play, now));

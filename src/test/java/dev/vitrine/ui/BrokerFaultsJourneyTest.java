@@ -1,5 +1,6 @@
 package dev.vitrine.ui;
 
+import dev.vitrine.ui.panel.OfferMenu;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.Sweep;
@@ -13,6 +14,7 @@ import dev.vitrine.projection.snapshot.Subject;
 import javafx.scene.Node;
 import javafx.scene.control.Spinner;
 import javafx.scene.input.KeyCode;
+import javafx.stage.Window;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -54,10 +56,13 @@ final class BrokerFaultsJourneyTest {
         awaitState(1, NodeState.PAUSED);
 
         open.click(open.window().stage(), "more-1");
-        Await.until("what can be done", () -> open.window().scene().lookup("#offer") != null);
+        Await.until(
+                "what can be done",
+                () -> Window.getWindows().stream().anyMatch(OfferMenu.class::isInstance));
         open.click("#offered-resume");
         awaitState(1, NodeState.RUNNING);
-        assertThat(Fx.on(() -> open.window().scene().lookup("#offer"))).isNull();
+        assertThat(Fx.on(() -> List.copyOf(Window.getWindows())))
+                .noneMatch(OfferMenu.class::isInstance);
 
         open.click("#inspector-slow");
         open.robot.interact(() -> number("#slow-disk-ms").getValueFactory().setValue(70));
@@ -98,7 +103,7 @@ final class BrokerFaultsJourneyTest {
         Await.until("it can be wiped", () -> !button("#inspector-wipe").isDisabled());
         open.click("#inspector-wipe");
         assertThat(node(2).faults().wiped()).as("before one says yes").isFalse();
-        open.click("#wipe-submit");
+        open.click("#ask-wipe-submit");
         Await.until("an empty disk", () -> node(2).faults().wiped());
         assertThat(Fx.on(() -> hasLog(2))).isFalse();
 

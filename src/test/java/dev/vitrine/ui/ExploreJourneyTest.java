@@ -66,7 +66,7 @@ final class ExploreJourneyTest {
             awaitPlaying(open);
             open.click("#time-live");
 
-            add(open, "#addConsumer", "Consumer");
+            open.click("#addConsumer");
             open.submit("#add-consumer");
             awaitThirdCook(open);
             open.click(stage, Fx.on(() -> member(open, "cook3").id()), new Point2D(12, 12));
@@ -75,20 +75,17 @@ final class ExploreJourneyTest {
             open.click(stage, "crash-cook3");
             awaitCrash(open);
 
-            add(open, "#addBroker", "Broker");
+            open.click("#addBroker");
             awaitFourthBroker(open);
             open.clickBroker(4);
             open.click("#inspector-remove");
-            open.submit("#remove-broker");
+            open.submit("#ask-remove");
             Await.until(
                     "three brokers",
                     () ->
                             !open.hasElement("broker-4")
-                                    && open.window()
-                                            .notifications()
-                                            .shown()
-                                            .equals("Broker 4 is removed."));
-            open.click("#time-undo");
+                                    && open.session().cluster().nodeIds().size() == 3);
+            open.click("#undo");
             Await.until(
                     "that it stays",
                     () ->
@@ -102,11 +99,11 @@ final class ExploreJourneyTest {
                 open.click("#tab-" + tab);
             }
 
-            open.click("#new-cluster");
+            
             open.click("#new-cluster-empty");
             open.agreeToDiscard();
             awaitEmpty(open);
-            open.click("#news-start-pipeline");
+            open.click("#new-cluster-pipeline");
             Await.until("a waiter", () -> member(open, "waiter1") != null);
         }
     }
@@ -136,7 +133,7 @@ final class ExploreJourneyTest {
                             open.window().shown().brokersDown() == 0
                                     && open.window().shown().underReplicated() == 0);
 
-            addByKeys(open, "addConsumer", 4);
+            addByKeys(open, 4);
             Await.until("the form", () -> open.has("#add-consumer"));
             open.robot.type(KeyCode.ENTER);
             awaitThirdCook(open);
@@ -163,17 +160,14 @@ final class ExploreJourneyTest {
             open.robot.type(KeyCode.K);
             awaitCrash(open);
 
-            addByKeys(open, "addBroker", 1);
+            addByKeys(open, 1);
             awaitFourthBroker(open);
             open.robot.type(KeyCode.DIGIT4, KeyCode.DELETE);
             Await.until(
                     "three brokers",
                     () ->
                             !open.hasElement("broker-4")
-                                    && open.window()
-                                            .notifications()
-                                            .shown()
-                                            .equals("Broker 4 is removed."));
+                                    && open.session().cluster().nodeIds().size() == 3);
 
             open.robot.type(KeyCode.N, KeyCode.DOWN, KeyCode.DOWN, KeyCode.ENTER);
             tabTo(open, "discard-cluster");
@@ -202,9 +196,9 @@ final class ExploreJourneyTest {
     @Test
     void undoTakesBackTheLastActionWhateverItWas() {
         try (OpenWindow open = OpenWindow.ofThreeBrokers()) {
-            add(open, "#addTopic", "Topic");
+            open.click("#addTopic");
             open.submit("#add-topic");
-            add(open, "#addBroker", "Broker");
+            open.click("#addBroker");
             awaitFourthBroker(open);
 
             undo(open);
@@ -243,17 +237,8 @@ final class ExploreJourneyTest {
         open.robot.press(KeyCode.SHORTCUT).type(KeyCode.Z).release(KeyCode.SHORTCUT);
     }
 
-    /// A narrow bar has a menu in place of the buttons.
-    private static void add(OpenWindow open, String button, String item) {
-        if (Fx.on(() -> open.node(button).isVisible())) {
-            open.click(button);
-        } else {
-            open.click("#add");
-            open.click(item);
-        }
-    }
 
-    private static void addByKeys(OpenWindow open, String button, int item) {
+    private static void addByKeys(OpenWindow open, int item) {
         open.robot.type(KeyCode.ESCAPE);
         for (int i = 0;
                 i < 8
@@ -266,15 +251,9 @@ final class ExploreJourneyTest {
                 i++) {
             open.robot.type(KeyCode.F6);
         }
-        if (Fx.on(() -> open.node("#" + button).isVisible())) {
-            tabTo(open, button);
-        } else {
-            tabTo(open, "add");
-            open.robot.type(KeyCode.DOWN, item).type(KeyCode.ENTER);
-        }
-    }
+        tabTo(open, "add");open.robot.type(KeyCode.DOWN, item).type(KeyCode.ENTER);}
 
-    /// Moves the focus to a control, and presses it.
+/// Moves the focus to a control, and presses it.
     private static void tabTo(OpenWindow open, String id) {
         Await.until(id, () -> open.has("#" + id));
         Callable<Boolean> isThere =

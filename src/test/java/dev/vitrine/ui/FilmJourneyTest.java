@@ -44,7 +44,7 @@ final class FilmJourneyTest {
 
     @Test
     void aSpanBecomesAGifAndPicturesAndCanBeStopped(@TempDir Path folder) throws Exception {
-        open.choose("#time-run", "time-film");
+        open.choose("time-film");
         look(0.5);
         open.click("#film-to");
         look(0.8);
@@ -75,7 +75,7 @@ final class FilmJourneyTest {
     }
 
     private static void shareWithoutContents(Path page) throws IOException {
-        open.choose("#time-run", "time-share");
+        open.choose("time-share");
         assertThat(Fx.on(() -> text("#film-about"))).contains("has the keys and values");
         open.click("#film-contents");
         open.click("#film-to");

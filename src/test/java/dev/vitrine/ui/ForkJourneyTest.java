@@ -64,7 +64,7 @@ final class ForkJourneyTest {
             Await.until("others lead", () -> isLedBut(3) && shown().node(2).isUp());
 
             markTheFirstRecord();
-            open.choose("#time-run", "time-run-1");
+            open.choose("time-run-1");
             Await.until(
                     "the first story",
                     () -> state().equals("PAST") && isLedBut(2) && !shown().node(2).isUp());

@@ -92,7 +92,7 @@ final class HeldFramesJourneyTest {
         open.submit("#add-producer");
         Await.until("the producer's card", () -> open.hasElement("client-checkout"));
         // The picture of one partition has a wire for each held request.
-        open.click(open.window().stage(), "row-orders-0");
+        open.offer("row-orders-0", "show-replicas");
         Await.until(
                 "one partition",
                 () -> open.hasElement("all-partitions") && !open.window().stage().isMoving());

@@ -60,7 +60,7 @@ final class LessonsJourneyTest {
             Await.until("free play", () -> zoom(open).endsWith("auto"));
             open.click("#all-lessons");
             Await.until("the card", () -> spoken(open, "first-record").contains("step 1 of 8"));
-            open.choose("#course-language", "language-de");
+            open.choose("language-de");
             String german = new LessonLibrary(Path.of("scenarios"), "de").read(SHIPPED).title();
             Await.until(
                     "the card in German", () -> spoken(open, "first-record").startsWith(german));
@@ -166,6 +166,6 @@ final class LessonsJourneyTest {
 
     private static void save(OpenWindow open, Path to) {
         open.means(to);
-        open.choose("#time-run", "time-save-deeds");
+        open.choose("time-save-deeds");
     }
 }

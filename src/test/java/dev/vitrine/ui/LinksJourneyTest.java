@@ -41,9 +41,9 @@ final class LinksJourneyTest {
             return true;
         });
 
-        open.click("#inspector-heal-its-links");
+        open.click("#inspector-reconnect");
 
-        Await.until("the offer goes", () -> !open.has("#inspector-heal-its-links"));
+        Await.until("the offer goes", () -> open.node("#inspector-reconnect").isDisabled());
         assertThat(faults()).doesNotContain(cut);
     }
 
@@ -51,7 +51,7 @@ final class LinksJourneyTest {
     void aLinkIsHeldAndDelayedListedEndedAndTakenBack() {
         Fault hold = Fault.parse("hold PRODUCE clients->any");
         Fault delay = Fault.parse("delay PRODUCE clients->any 200");
-        open.click("#time-links");
+        open.click("#addFault");
         Await.until("nothing is in effect", () -> says("No fault is active."));
         // The closed boxes take the next choice: clients, and PRODUCE.
         focus("#links-from");
@@ -92,7 +92,7 @@ final class LinksJourneyTest {
     void aClientThatIsHereCanBeCutOffByItself() {
         Fault cut = Fault.parse("cut checkout any");
         open.addOrdersAndAProducer();
-        open.click("#time-links");
+        open.click("#addFault");
         // Behind any and clients.
         focus("#links-from");
         open.robot.type(KeyCode.DOWN, KeyCode.DOWN);
@@ -108,7 +108,7 @@ final class LinksJourneyTest {
     @Test
     void anErrorIsChosenAndTakenBack() {
         Fault fail = Fault.parse("fail PRODUCE clients->any NOT_ENOUGH_REPLICAS");
-        open.click("#time-links");
+        open.click("#addFault");
         open.click("#links-error");
         open.click("#fail-always");
         Await.until("it is in effect", () -> faults().contains(fail));

@@ -1,5 +1,9 @@
 package dev.vitrine.ui;
 
+import javafx.scene.input.KeyCode;
+import dev.vitrine.ui.panel.OfferMenu;
+import javafx.geometry.Point2D;
+import javafx.scene.image.WritableImage;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.common.WindowPreferences.Look;
@@ -10,14 +14,12 @@ import dev.vitrine.ui.gallery.Exhibits;
 import dev.vitrine.ui.theme.Theme;
 
 import javafx.application.Platform;
-import javafx.geometry.Side;
 import javafx.scene.control.Labeled;
 import javafx.scene.image.Image;
 import javafx.stage.Window;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 
 /// Makes the pictures of `src/docs/WINDOW.md` from a real cluster, a stored run and exhibits. `mvn
@@ -59,7 +61,7 @@ final class ManualPictures {
         System.exit(0);
     }
 
-    /// Explores freely as a new user, kills broker 2, and then opens the panels.
+    /// Explores freely as a new user, opens a menu, and kills broker 2.
     private static void writeFreePlay() throws IOException {
         StartOptions start = new StartOptions(3, 0, null, null, 1, null, null, true, null);
         LessonLibrary lessons = LessonLibrary.shipped(LessonLibrary.ENGLISH);
@@ -71,22 +73,17 @@ final class ManualPictures {
             open.click("#course-explore");
             Await.until("the orders", () -> open.hasElement("replica-orders-2@3"));
             letRun(window, FILLING_MS);
+open.offer("replica-orders-0@2"); open.robot.moveTo("#offered-lead");
+write("menu", Fx.on(() -> withMenu(window))); open.robot.type(KeyCode.ESCAPE, KeyCode.ESCAPE);
             open.click(window.stage(), "kill-2");
             open.robot.moveTo(0, 0);
             Await.until(
                     "the failover",
                     () -> ((Labeled) open.node("#news-text")).getText().contains("now leads"));
             write("explore", picture(window, 1_366, 768));
-            Fx.on(() -> {
-                List.of(Side.RIGHT, Side.BOTTOM).forEach(window.panels()::toggle);
-                window.panels().toggleMetrics();
-                return true;
-            });
-            write("panels", picture(window, 1_440, 900));
-        }
-    }
+            } }
 
-    private static Image picture(WindowParts window, int width, int height) {
+private static Image picture(WindowParts window, int width, int height) {
         Fx.on(() -> {
             Window frame = window.scene().getWindow();
             frame.setWidth(width);
@@ -105,4 +102,10 @@ final class ManualPictures {
     private static void write(String name, Image picture) throws IOException {
         Picture.write(picture, FOLDER.resolve(name + ".png"));
     }
+
+/// A menu is a window of its own.
+private static Image withMenu(WindowParts window) { WritableImage all = window.scene().snapshot(null);
+Window menu = Window.getWindows().stream().filter(OfferMenu.class::isInstance).findFirst().orElseThrow();
+Image its = menu.getScene().snapshot(null); Point2D at = window.scene().getRoot().screenToLocal(menu.getX(), menu.getY());
+all.getPixelWriter().setPixels((int) at.getX(), (int) at.getY(), (int) its.getWidth(), (int) its.getHeight(), its.getPixelReader(), 0, 0); return all; }
 }

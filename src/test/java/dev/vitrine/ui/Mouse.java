@@ -68,4 +68,31 @@ final class Mouse {
                 .filter(Tooltip.class::isInstance)
                 .forEach(Window::hide);
     }
+
+    static void rightClick(Supplier<Point2D> target) {
+        moveTo(() -> Optional.of(target.get()));
+        Fx.on(() -> {
+            hideTooltips();
+            Robot robot = new Robot();
+            robot.mouseMove(target.get());
+            robot.mouseClick(MouseButton.SECONDARY);
+            return true;
+        });
+        WaitForAsyncUtils.waitForFxEvents();
+    }
+
+    static void drag(Supplier<Point2D> from, Supplier<Point2D> to) {
+        moveTo(() -> Optional.of(from.get()));
+        Fx.on(() -> {
+            hideTooltips();
+            Robot robot = new Robot();
+            robot.mouseMove(from.get());
+            robot.mousePress(MouseButton.PRIMARY);
+            robot.mouseMove(from.get().midpoint(to.get()));
+            robot.mouseMove(to.get());
+            robot.mouseRelease(MouseButton.PRIMARY);
+            return true;
+        });
+        WaitForAsyncUtils.waitForFxEvents();
+    }
 }

@@ -1,5 +1,6 @@
 package dev.vitrine.ui;
 
+import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.picture.shapes.DrawnElement;
@@ -18,7 +19,6 @@ import javafx.geometry.Point2D;
 import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.control.Button;
-import javafx.scene.control.MenuButton;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
@@ -234,11 +234,16 @@ final class OpenWindow implements AutoCloseable {
         Await.until("the lesson view", () -> window.layout().isShown());
     }
 
-    /// Waits until a control is shown and enabled, scrolls to it, and clicks it.
+    /// Waits until a control is shown and enabled, scrolls to it, and clicks it. For an item it
+    /// first opens its menu.
     ///
     /// @param query a CSS selector, or the control's text
     /// @return the robot, for typing
     FxRobot click(String query) {
+        if (query.startsWith("#")) {
+            Fx.on(() -> Menus.wayTo(window.scene(), query.substring(1)))
+                    .forEach(menu -> click("#" + menu));
+        }
         click(
                 query,
                 () ->
@@ -346,18 +351,34 @@ final class OpenWindow implements AutoCloseable {
         });
     }
 
-    /// Chooses in a menu, by the ids of its button and of the item.
-    void choose(String menu, String item) {
+    /// Chooses the item of a menu, without the mouse.
+    void choose(String item) {
         Fx.on(() -> {
-            ((MenuButton) node(menu))
-                    .getItems().stream()
-                            .filter(each -> item.equals(each.getId()))
-                            .filter(each -> each.isVisible() && !each.isDisable())
-                            .findFirst()
-                            .orElseThrow(() -> new AssertionError(menu + " does not offer " + item))
-                            .fire();
+            ScaledRoot.settle(window.scene());
+            Menus.item(window.scene(), item).fire();
             return true;
         });
+    }
+
+    /// Right-clicks an element of the stage, and clicks through its menu.
+    void offer(String element, String... ids) {
+        Await.until(element, () -> hasElement(element));
+        Mouse.rightClick(() -> cornerOf(element));
+        for (String id : ids) {
+            click("#offered-" + id);
+        }
+    }
+
+    void drag(String element, Supplier<Point2D> to) {
+        Await.until(element, () -> hasElement(element));
+        Mouse.drag(() -> cornerOf(element), to);
+    }
+
+    /// On the screen, and just inside. On the JavaFX thread.
+    Point2D cornerOf(String element) {
+        Box box =
+                Objects.requireNonNull(window.stage().drawing().element(element), element).bounds();
+        return window.stage().localToScreen(box.x() + 12, box.y() + 6 - window.stage().scrollY());
     }
 
     /// Answers each later file dialog with this file.

@@ -20,7 +20,7 @@ final class OpenWindowTest {
     @Tag("slow")
     void aMissingMenuItemThrowsAndAWaitThatRunsOutLeavesEvidence() throws IOException {
         try (OpenWindow open = OpenWindow.withOrders()) {
-            assertThatThrownBy(() -> open.choose("#time-run", "nothing"))
+            assertThatThrownBy(() -> open.choose("nothing"))
                     .hasRootCauseMessage("#time-run does not offer nothing");
 
             String message =

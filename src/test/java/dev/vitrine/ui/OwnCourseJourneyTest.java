@@ -91,12 +91,12 @@ final class OwnCourseJourneyTest {
                 open.window().course().show();
                 return true;
             });
-            open.choose("#more-lessons", "close-course");
+            open.choose("close-course");
             Await.until("Vitrine's course", () -> listed(open).contains("quorum"));
             assertThat(Fx.on(() -> open.window().lessons().firstAnswers())).isEmpty();
 
             open.means(packed("corrected.zip"));
-            open.choose("#more-lessons", "open-course");
+            open.choose("open-course");
             Await.until("the new version", () -> listed(open).size() == 8);
             assertThat(Fx.on(() -> open.window().lessons().sheet().finished()))
                     .containsExactlyInAnyOrderElementsOf(taken);

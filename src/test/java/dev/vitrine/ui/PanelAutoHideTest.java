@@ -22,8 +22,8 @@ class PanelAutoHideTest {
     @BeforeEach
     void install() {
         Fx.on(() -> {
-            left = new CollapsiblePane(Side.LEFT, "the lesson", "the lesson", new Region());
-            right = new CollapsiblePane(Side.RIGHT, "the inspector", "the inspector", new Region());
+            left = new CollapsiblePane(Side.LEFT, "the lesson", new Region());
+            right = new CollapsiblePane(Side.RIGHT, "the inspector", new Region());
             new PanelAutoHide(width, hasLesson, left, right).install();
             width.set(1_440);
             return true;

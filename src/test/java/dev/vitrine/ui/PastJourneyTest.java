@@ -135,9 +135,9 @@ final class PastJourneyTest {
 
     private void keepsAndOpens(Path run) {
         open.means(run);
-        open.choose("#time-run", "time-save");
+        open.choose("time-save");
         Await.until("it is saved", () -> said().equals("Saved: " + run));
-        open.choose("#time-run", "time-open");
+        open.choose("time-open");
         open.agreeToDiscard();
         Await.until("it is open", () -> said().equals("Opened: " + run));
         Await.until("its end", () -> end() == 10);

@@ -8,8 +8,6 @@ import dev.vitrine.ui.common.ScaledRoot;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.course.StartOptions;
 
-import javafx.scene.control.ToggleButton;
-
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,7 +38,7 @@ final class PictureSwitchTest {
                             lessons)) {
                 ScaledRoot.settle(window.scene());
                 for (String button : buttons) {
-                    ((ToggleButton) window.scene().lookup(button)).fire();
+                    Menus.item(window.scene(), button.substring(1)).fire();
                 }
                 return window.stage().getAccessibleText();
             }

@@ -26,7 +26,7 @@ final class QuestionJourneyTest {
             open.click("#to-lessons");
             Await.until("the cards", () -> open.has("#all-questions"));
 
-            open.choose("#more-lessons", "plan-90-minutes");
+            open.choose("plan-90-minutes");
             Await.until(
                     "the plan",
                     () ->

@@ -1,5 +1,6 @@
 package dev.vitrine.ui;
 
+import dev.vitrine.ui.panel.AddressButton;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.env.SecondListener;
@@ -51,7 +52,16 @@ class SessionsTest {
         try (OpenWindow open = OpenWindow.with(options, lessons)) {
             Await.until("the cluster", () -> open.window().session() != null);
             assertThat(open.session().cluster().bootstrap()).isEqualTo("127.0.0.1:" + port);
-            assertThat(Fx.on(() -> open.node("#use-kafka-port").isVisible())).isTrue();
+            assertThat(
+                            Fx.on(() ->
+                                    ((AddressButton) open.node("#bootstrap"))
+                                            .lines().stream()
+                                                    .filter(each ->
+                                                            "kafka-port".equals(each.getId()))
+                                                    .findFirst()
+                                                    .orElseThrow()
+                                                    .isVisible()))
+                    .isTrue();
 
             WebBrowser.visit(port);
 

@@ -71,7 +71,7 @@ final class SidesJourneyTest {
         open.session().send("shop", 2);
         Await.until("two orders", () -> orders() == 2);
 
-        open.choose("#time-run", "time-sides");
+        open.choose("time-sides");
         open.click("#sides-form-submit");
         awaitRun(2);
         String same = "Records that shop believes stored: 2 on the left, 2 on the right";

@@ -58,7 +58,7 @@ final class TimeJourneyTest {
     private void runsToTheNextProduce() {
         long before = appended();
         int actions = deeds();
-        open.choose("#time-goals", "time-to-produce");
+        open.choose("time-to-produce");
         Await.until(
                 "it went on, and stands still again",
                 () -> deeds() > actions && clock().isPaused() && state().equals("PAUSED"));
@@ -68,10 +68,10 @@ final class TimeJourneyTest {
     }
 
     private void slowsDown() {
-        open.choose("#time-pace", "time-pace-10");
+        open.choose("time-pace-10");
         Await.until("the bar says so", () -> text("#time-pace").equals("1/10 speed"));
         assertThat(clock().slowdown()).isEqualTo(10);
-        open.choose("#time-pace", "time-pace-1");
+        open.choose("time-pace-1");
         Await.until("as fast as the wall's", () -> text("#time-pace").equals("Normal speed"));
     }
 
@@ -100,15 +100,15 @@ final class TimeJourneyTest {
         Path run = folder.resolve("run.vitrine");
         Path lines = folder.resolve("run.jsonl");
         open.means(lines);
-        open.choose("#time-run", "time-events");
+        open.choose("time-events");
         Await.until("the events are written", () -> said().equals("Saved: " + lines));
         List<String> written = Files.readAllLines(lines);
         assertThat(written.size()).isGreaterThan(100);
         assertThat(written).allMatch(line -> line.startsWith("{\"type\":\""));
         open.means(run);
-        open.choose("#time-run", "time-save");
+        open.choose("time-save");
         Await.until("the run is written", () -> said().equals("Saved: " + run));
-        open.choose("#time-run", "time-open");
+        open.choose("time-open");
         open.agreeToDiscard();
         Await.until("it is open", () -> said().equals("Opened: " + run));
         Await.until("its end is shown", () -> state().equals("PAST") && appended() >= end);

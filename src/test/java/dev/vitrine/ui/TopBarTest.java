@@ -2,7 +2,6 @@ package dev.vitrine.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.ui.model.ClusterStatus;
 import dev.vitrine.ui.model.ClusterStatus.Trouble;
 import dev.vitrine.ui.panel.PanelStyles;
@@ -85,7 +84,6 @@ class TopBarTest {
         } else {
             bar.breadcrumbOfLesson(where);
         }
-        bar.timings(TimingPreset.PRODUCTION);
         bar.show(status);
         return bar;
     }
@@ -128,46 +126,16 @@ class TopBarTest {
     @ParameterizedTest
     @ValueSource(doubles = {440, 640, 880, 960, 1_280, 1_920})
     void whatHasNoRoomInTheBarIsInItsMenu(double width) {
-        List<String> all =
-                Fx.on(() -> {
-                    TopBar bar = bar(FREE_PLAY, ILL, width);
-                    List<String> said = new ArrayList<>();
-                    for (String id :
-                            List.of(
-                                    "breadcrumb",
-                                    "timings",
-                                    "violated",
-                                    "offline",
-                                    "underReplicated")) {
-                        Label chip = (Label) node(bar, id);
-                        if (chip.isVisible()) {
-                            said.add(chip.getTooltip().getText().lines().findFirst().orElse(""));
-                        }
-                    }
-                    Node controller = node(bar, "controller");
-                    if (controller.isVisible()) {
-                        said.add(controller.getAccessibleText());
-                    }
-                    MenuButton rest = (MenuButton) node(bar, "rest");
-                    if (rest.isVisible()) {
-                        rest.getOnShowing().handle(null);
-                        for (MenuItem item : rest.getItems()) {
-                            if (item instanceof javafx.scene.control.CustomMenuItem custom
-                                    && custom.getContent() instanceof Label label) {
-                                said.add(label.getText());
-                            }
-                        }
-                    }
-                    return said;
-                });
-        assertThat(all)
-                .containsExactlyInAnyOrder(
-                        FREE_PLAY,
-                        "production timings",
+        assertThat(
+                        Fx.on(() ->
+                                Menus.itemsOf(
+                                        (MenuButton) node(bar(FREE_PLAY, ILL, width), "problems"))))
+                .extracting(MenuItem::getText)
+                .containsExactly(
                         "11 checks violated",
+                        "12 of 16 brokers down",
                         "1000 leaderless",
-                        "1200 under-replicated",
-                        "controller none · epoch 1234");
+                        "1200 under-replicated");
     }
 
     /// From a notebook's window on, and on a projector, whose bar is 982 pixels wide.
@@ -203,8 +171,11 @@ class TopBarTest {
                     }
                     return texts;
                 });
-        assertThat(shown.get(1)).isEqualTo(shown.get(3)).contains("brand", "addBroker");
-        assertThat(shown.get(0)).isEqualTo(shown.get(2)).contains("rest").doesNotContain("brand");
+        assertThat(shown.get(1)).isEqualTo(shown.get(3)).contains("logo", "controller");
+        assertThat(shown.get(0))
+                .isEqualTo(shown.get(2))
+                .contains("problems")
+                .doesNotContain("logo");
     }
 
     @ParameterizedTest
@@ -213,11 +184,9 @@ class TopBarTest {
         List<String> said =
                 Fx.on(() -> {
                     TopBar bar = bar(FREE_PLAY, ILL, width);
-                    return List.of(
-                            ((Label) node(bar, "violated")).getText(),
-                            ((Label) node(bar, "brokersDown")).getText());
+                    return List.of(((MenuButton) node(bar, "problems")).getText());
                 });
-        assertThat(said).containsExactly("11 violated", "12 down");
+        assertThat(said).containsExactly("11 violated  +3");
     }
 
     private static String visible(TopBar bar) {

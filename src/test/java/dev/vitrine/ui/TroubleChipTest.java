@@ -1,5 +1,6 @@
 package dev.vitrine.ui;
 
+import javafx.scene.control.MenuButton;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.event.Event;
@@ -8,11 +9,9 @@ import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.gallery.Exhibit;
 import dev.vitrine.ui.gallery.Exhibits;
-import dev.vitrine.ui.panel.Chip;
 import dev.vitrine.ui.run.RunIncidents;
 import dev.vitrine.ui.run.TimeTravel;
 
-import javafx.scene.AccessibleAction;
 import javafx.scene.AccessibleRole;
 import javafx.scene.Parent;
 
@@ -47,8 +46,8 @@ final class TroubleChipTest {
                 .orElseThrow();
     }
 
-    private static Chip chip(WindowParts window) {
-        return (Chip) window.scene().lookup("#rebalances");
+    private static MenuButton chip(WindowParts window) {
+        return (MenuButton) window.scene().lookup("#problems");
     }
 
     @Test
@@ -67,12 +66,14 @@ final class TroubleChipTest {
                             travel.add(new Event.MetadataLogMoved(1, began.fromMs() - 9_000, 1, 1));
                             travel.add(
                                     new Event.MetadataLogMoved(1, began.fromMs() + 90_000, 2, 2));
-                            Chip chip = chip(window);
-                            assertThat(chip.text()).isEqualTo("kitchen: 5 rebalances in 20 s");
+                            MenuButton chip = chip(window);
+                            assertThat(Menus.itemsOf(chip).getFirst().getText())
+                                    .isEqualTo("kitchen: 5 rebalances in 20 s");
                             assertThat(chip.isFocusTraversable()).isTrue();
-                            assertThat(chip.getAccessibleRole()).isEqualTo(AccessibleRole.BUTTON);
+                            assertThat(chip.getAccessibleRole())
+                                    .isEqualTo(AccessibleRole.MENU_BUTTON);
                             window.model().selectionProperty().set(null);
-                            chip.executeAccessibleAction(AccessibleAction.FIRE);
+                            Menus.itemsOf(chip).getFirst().fire();
                             return List.of(
                                     travel.isPast(),
                                     travel.pastMs().orElseThrow(),
@@ -119,7 +120,7 @@ final class TroubleChipTest {
                         width,
                         projector,
                         window -> {
-                            assertThat(chip(window).text()).isNotEmpty();
+                            assertThat(chip(window).getText()).isNotEmpty();
                             return Fitting.faults((Parent) window.scene().lookup(".v-top-bar"));
                         });
         assertThat(faults).isEmpty();

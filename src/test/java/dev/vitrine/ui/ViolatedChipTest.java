@@ -1,17 +1,14 @@
 package dev.vitrine.ui;
 
+import javafx.scene.control.MenuButton;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.gallery.Exhibit;
 import dev.vitrine.ui.gallery.Exhibits;
-import dev.vitrine.ui.panel.Chip;
 
-import javafx.scene.AccessibleAction;
 import javafx.scene.AccessibleRole;
 import javafx.scene.Parent;
-import javafx.scene.input.KeyCode;
-import javafx.scene.input.KeyEvent;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,8 +39,8 @@ final class ViolatedChipTest {
         });
     }
 
-    private static Chip chip(WindowParts window) {
-        return (Chip) window.scene().lookup("#violated");
+    private static MenuButton chip(WindowParts window) {
+        return (MenuButton) window.scene().lookup("#problems");
     }
 
     private static String lensAfter(WindowParts window, Runnable action) {
@@ -60,35 +57,24 @@ final class ViolatedChipTest {
                         1_440,
                         false,
                         window -> {
-                            Chip chip = chip(window);
-                            KeyEvent enter =
-                                    new KeyEvent(
-                                            KeyEvent.KEY_PRESSED,
-                                            "",
-                                            "",
-                                            KeyCode.ENTER,
-                                            false,
-                                            false,
-                                            false,
-                                            false);
-                            assertThat(chip.getText()).isEqualTo("2 checks violated");
+                            MenuButton chip = chip(window);
+                            assertThat(chip.getText()).startsWith("2 checks violated");
                             assertThat(chip.isFocusTraversable()).isTrue();
-                            assertThat(chip.getAccessibleRole()).isEqualTo(AccessibleRole.BUTTON);
-                            return List.of(
-                                    lensAfter(
-                                            window,
-                                            () ->
-                                                    chip.executeAccessibleAction(
-                                                            AccessibleAction.FIRE)),
-                                    lensAfter(window, () -> chip.fireEvent(enter)),
-                                    lensAfter(window, () -> chip.getOnMouseClicked().handle(null)));
+                            assertThat(chip.getAccessibleRole())
+                                    .isEqualTo(AccessibleRole.MENU_BUTTON);
+                            return List.of(lensAfter(window, Menus.itemsOf(chip).getFirst()::fire));
                         });
-        assertThat(opened).containsExactly("checks", "checks", "checks");
+        assertThat(opened).containsExactly("checks");
     }
 
     @Test
     void whereAllHoldsItIsNotThere() {
-        boolean there = in("stage-trouble", 1_440, false, window -> chip(window).isVisible());
+        boolean there =
+                in(
+                        "stage-trouble",
+                        1_440,
+                        false,
+                        window -> chip(window).getText().contains("violated"));
         assertThat(there).isFalse();
     }
 

@@ -159,14 +159,14 @@ final class WelcomeJourneyTest {
             Session session = open.session();
             session.create(new Forms.Topic("mine", 1, 1, 1));
 
-            open.choose("#new-cluster", "new-cluster-empty");
+            open.choose("new-cluster-empty");
             assertThat(Fx.on(open.window()::session)).isSameAs(session);
             assertThat(Fx.on(() -> open.has("#discard-sheet"))).isTrue();
             open.robot.type(KeyCode.SPACE);
             Await.until("the end of the question", () -> !open.has("#discard-sheet"));
             assertThat(open.session()).isSameAs(session);
 
-            open.choose("#new-cluster", "new-cluster-empty");
+            open.choose("new-cluster-empty");
             open.click("#discard-cluster");
             Await.until("another cluster", () -> open.window().session() != null);
             assertThat(open.session()).isNotSameAs(session);

@@ -124,12 +124,15 @@ class WindowFitsTest {
         return Fx.on(() -> {
             show(width, height, percent, projector);
             List<String> found = new ArrayList<>(beyond(width));
-            for (String panel : List.of("#unfold-left", "#unfold-right")) {
-                if (window.scene().lookup(panel) instanceof Button unfold) {
-                    unfold.fire();
-                    CannedWindow.settle(window);
-                    found.addAll(beyond(width));
-                }
+            if (window.scene().lookup("#unfold-left") instanceof Button unfold) {
+                unfold.fire();
+                CannedWindow.settle(window);
+                found.addAll(beyond(width));
+            }
+            if (!window.panels().showsInspector()) {
+                window.panels().toggle(Side.RIGHT);
+                CannedWindow.settle(window);
+                found.addAll(beyond(width));
             }
             found.addAll(Fitting.faults(row(".v-top-bar")));
             found.addAll(outside((DrawingView) node("#metric-strip")));
@@ -230,7 +233,7 @@ class WindowFitsTest {
                     window.drawer().height(0);
                     return found;
                 });
-        assertThat(heights).containsExactly(270.0, 172.0, 222.0);
+        assertThat(heights).containsExactly(423.0, 172.0, 222.0);
     }
 
     @Test
@@ -241,8 +244,8 @@ class WindowFitsTest {
             for (String tab : window.drawer().ids()) {
                 window.drawer().open(tab);
                 CannedWindow.settle(window);
-                places.add(middle("#tab-story") - top("#drawer"));
-                assertThat(middle("#fold-bottom")).isCloseTo(middle("#tab-story"), within(1.0));
+                places.add(middle("#tab-story"));
+                assertThat(middle("#fold-bottom")).isCloseTo(middle("#drawer-head"), within(1.0));
             }
             assertThat(places).hasSize(1);
             for (String side : List.of("left", "right")) {
@@ -293,17 +296,18 @@ class WindowFitsTest {
     void aFoldedDrawerHasOnlyItsTabs() {
         Fx.on(() -> {
             show(1_440, 900, 100, false);
+            double before = middle("#tab-story");
             window.panels().toggle(Side.BOTTOM);
             CannedWindow.settle(window);
-            assertThat(((Region) node("#unfold-bottom").getParent()).getHeight()).isLessThan(40);
-            assertThat(middle("#unfold-bottom")).isCloseTo(middle("#tab-story"), within(1.0));
+            assertThat(window.scene().lookup("#drawer")).isNull();
+            assertThat(middle("#tab-story")).isEqualTo(before);
             window.panels().toggle(Side.BOTTOM);
             return true;
         });
     }
 
     @Test
-    void aLongNoticeStandsWholeAndBesideTheZoom() {
+    void aLongNoticeStandsWhole() {
         String sentences =
                 "Run 2 continues from 02:59 of run 1. Some things are different: Group billing is"
                         + " coordinated by node 3, not node 1. The active controller is node 1, not"
@@ -324,22 +328,13 @@ class WindowFitsTest {
                                     < node("#notices").localToScene(0, 0).getY()
                                             + node("#notices").getLayoutBounds().getHeight();
                 });
-        Fx.on(() -> {
-            Node close = node(".notification-bar .close-button");
-            assertThat(close.localToScene(close.getLayoutBounds()).getMaxX())
-                    .isLessThan(node("#zoom").localToScene(0, 0).getX());
-            Node picture = node("#picture");
-            assertThat(picture.localToScene(picture.getLayoutBounds()).getMaxY())
-                    .isLessThanOrEqualTo(node(".notification-bar").localToScene(0, 0).getY());
-            return true;
-        });
     }
 
     @Test
     void aFormsFieldsEndWhereItsButtonsDo() {
         Fx.on(() -> {
             show(1_440, 900, 100, false);
-            ((Button) node("#time-links")).fire();
+            Menus.item(window.scene(), "addFault").fire();
             CannedWindow.settle(window);
             assertThat(right("#links-from")).isCloseTo(right("#links-submit"), within(1.0));
             return true;
@@ -350,7 +345,7 @@ class WindowFitsTest {
     void aFormStaysAsWideAsItIsWhenSomethingIsWrong() {
         Fx.on(() -> {
             show(1_440, 900, 100, false);
-            ((Button) node("#addTopic")).fire();
+            Menus.item(window.scene(), "addTopic").fire();
             CannedWindow.settle(window);
             double before = ((Region) node("#add-topic")).getWidth();
             ((TextField) node("#add-topic-name")).setText("or ders?");
@@ -366,16 +361,12 @@ class WindowFitsTest {
     void aFormThatIsOpenDoesNotWidenASmallerWindow() {
         Fx.on(() -> {
             show(1_440, 900, 100, false);
-            ((Button) node("#addConsumer")).fire();
+            Menus.item(window.scene(), "addConsumer").fire();
             CannedWindow.settle(window);
             show(1_024, 768, 100, false);
             assertThat(beyond(1_024)).isEmpty();
             return true;
         });
-    }
-
-    private static double top(String css) {
-        return node(css).localToScene(0, 0).getY();
     }
 
     private static double middle(String css) {
@@ -427,7 +418,7 @@ class WindowFitsTest {
     void aBoxOfChoicesHasRoomForWhatHangsBelowTheLine() {
         Fx.on(() -> {
             show(1_440, 900, 100, false);
-            ((Button) node("#time-links")).fire();
+            Menus.item(window.scene(), "addFault").fire();
             CannedWindow.settle(window);
             ListCell<?> chosen =
                     row("#links-from").getChildrenUnmodifiable().stream()

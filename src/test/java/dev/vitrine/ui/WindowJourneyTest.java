@@ -112,7 +112,7 @@ final class WindowJourneyTest {
         double before = Fx.on(() -> open.window().stage().getWidth());
         open.robot.type(KeyCode.F9);
         Await.until("a wider stage", () -> open.window().stage().getWidth() > before + 200);
-        open.click("#unfold-right");
+        open.click("#show-inspector");
         Await.until("as before", () -> open.window().stage().getWidth() == before);
     }
 

@@ -1,5 +1,6 @@
 package dev.vitrine.ui;
 
+import dev.vitrine.picture.StageLayout;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.live.EventHub;
 import dev.vitrine.picture.scene.RecordContents;
@@ -160,5 +161,9 @@ final class WindowParts implements AutoCloseable {
     @Override
     public void close() {
         window.close();
+    }
+
+    StageLayout stageLayout() {
+        return window.view.layout();
     }
 }

@@ -1,5 +1,6 @@
 package dev.vitrine.ui;
 
+import dev.vitrine.picture.StageLayout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.Sweep;
@@ -7,7 +8,6 @@ import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.ui.model.Forms;
 
-import javafx.scene.control.Button;
 import javafx.scene.input.KeyCode;
 
 import org.junit.jupiter.api.Tag;
@@ -32,7 +32,7 @@ final class ZoomJourneyTest {
             open.session().create(new Forms.Topic("orders", PARTITIONS, 3, 2));
             Await.until("orders on the stage", () -> open.hasElement("replica-orders-2@3"));
             Await.until("all in sync", () -> open.window().shown().underReplicated() == 0);
-            assertThat(level(open)).isEqualTo("Records · auto");
+            assertThat(Fx.on(() -> level(open))).isEqualTo("Records · auto");
 
             open.click(open.window().stage(), "topic-orders");
             open.robot.type(KeyCode.MINUS);
@@ -49,10 +49,10 @@ final class ZoomJourneyTest {
             Await.until("as has room", () -> levelIs(open, "Records · auto"));
             showsTheSameState(open);
 
-            open.click("#zoom-out");
+            open.click("#zoom-logs");
             Await.until("logs again", () -> levelIs(open, "Logs"));
             showsTheSameState(open);
-            open.click("#zoom-level");
+            open.click("#zoom-fit");
             Await.until("as has room again", () -> levelIs(open, "Records · auto"));
         }
     }
@@ -64,11 +64,12 @@ final class ZoomJourneyTest {
     }
 
     private static String level(OpenWindow open) {
-        return Fx.on(() -> open.robot.lookup("#zoom-level").queryAs(Button.class).getText());
+        StageLayout stage = open.window().stageLayout();
+        return stage.level().word() + (stage.chosen() == null ? " · auto" : "");
     }
 
     private static boolean levelIs(OpenWindow open, String text) {
-        return open.robot.lookup("#zoom-level").queryAs(Button.class).getText().equals(text);
+        return level(open).equals(text);
     }
 
     private static Map<Integer, Integer> leaders(OpenWindow open) {

@@ -520,4 +520,10 @@ public final class StageScene {
     public String nameOf(String id) {
         return options.nameOf(id);
     }
+
+    /// The first offset in view of a log that the user has scrolled back; otherwise
+    /// [Long#MAX_VALUE].
+    public long scrolledTo(TopicPartition id) {
+        return viewing.scrolled().getOrDefault(id, Long.MAX_VALUE);
+    }
 }

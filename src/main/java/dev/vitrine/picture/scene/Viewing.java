@@ -5,6 +5,7 @@ import dev.vitrine.event.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
+import java.util.Map;
 
 /// How the stage is viewed.
 ///
@@ -14,17 +15,19 @@ import java.util.List;
 /// @param isNarrow whether producers are above the brokers, and consumers below
 /// @param opened the only partition to show; null for all
 /// @param topicsInARow the topics of a chart that has them side by side
+/// @param scrolled the first offset in view, for each log that the user has scrolled back
 public record Viewing(
         boolean isStill,
         long pulsingEndMs,
         boolean isExplored,
         boolean isNarrow,
         @Nullable TopicPartition opened,
-        List<String> topicsInARow) {
+        List<String> topicsInARow,
+        Map<TopicPartition, Long> scrolled) {
     public static final Viewing STILL =
-            new Viewing(true, Long.MAX_VALUE, false, false, null, List.of());
+            new Viewing(true, Long.MAX_VALUE, false, false, null, List.of(), Map.of());
 
     Viewing withTopicsInARow(List<String> topics) {
-        return new Viewing(isStill, pulsingEndMs, isExplored, isNarrow, opened, topics);
+        return new Viewing(isStill, pulsingEndMs, isExplored, isNarrow, opened, topics, scrolled);
     }
 }

@@ -21,15 +21,18 @@ import dev.vitrine.workload.Workload;
 import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /// Runs actions on a cluster and its clients. They come from the steps of a lesson, the buttons of
 /// the window and the lines that `serve` reads. There is no other way to run an action, so the
@@ -169,16 +172,47 @@ public final class ActionExecutor {
     @SuppressWarnings("FutureReturnValueIgnored") // StopClient is complete at once, or throws.
     public CompletableFuture<Void> change(Action action) {
         limits.accept(action);
-        String client =
-                switch (action) {
-                    case Action.StartProducer(var plan) -> plan.name();
-                    case Action.StartConsumer(var plan) -> plan.name();
-                    default -> "";
-                };
+        String client = action.startedClient();
         if (workload.clients().contains(client)) {
             logged(new Action.StopClient(client), false);
         }
         return logged(action, false);
+    }
+
+    /// Runs a user's actions in order, and waits for each. After a failure, the clients that they
+    /// have stopped start again.
+    ///
+    /// @throws ClusterException as [#execute]. If one action is not allowed, none runs
+    public void executeAll(List<Action> actions) {
+        Set<String> started =
+                actions.stream().map(Action::startedClient).collect(Collectors.toSet());
+        actions.stream()
+                .filter(each ->
+                        !(each instanceof Action.StopClient(String name) && started.contains(name)))
+                .forEach(limits);
+        Map<String, Action> stopped = new LinkedHashMap<>();
+        try {
+            for (Action action : actions) {
+                if (action instanceof Action.StopClient(String name)
+                        && workload.clients().contains(name)) {
+                    startOf(name).ifPresent(start -> stopped.put(name, start));
+                }
+                logged(action, false).join();
+            }
+        } catch (RuntimeException e) {
+            workload.clients().forEach(stopped::remove);
+            stopped.values().forEach(start -> logged(start, false).join());
+            throw e;
+        }
+    }
+
+    /// The action that started a client, also if it has ended lately.
+    public Optional<Action> startOf(String client) {
+        return Optional.ofNullable(workload.lastProducerPlan(client))
+                .<Action>map(Action.StartProducer::new)
+                .or(() ->
+                        Optional.ofNullable(workload.lastConsumerPlan(client))
+                                .map(Action.StartConsumer::new));
     }
 
     /// See [Workload#holdRate].

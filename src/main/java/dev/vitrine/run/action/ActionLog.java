@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// All actions on a cluster, by the steps of a lesson and by the user, with the cluster's time. A
@@ -46,8 +47,16 @@ public final class ActionLog {
     private long fullAtMs = Long.MAX_VALUE;
     private volatile List<Done> newest = List.of();
 
+    private Consumer<Done> listener = _ -> {};
+
+    /// @param listener gets each later action, one at a time and also when the log is full
+    public synchronized void setListener(Consumer<Done> listener) {
+        this.listener = listener;
+    }
+
     public synchronized void add(Entry entry) {
         if (entry instanceof Done done) {
+            listener.accept(done);
             Stream<Done> kept = newest.stream().skip(newest.size() < NEWEST_MAX ? 0 : 1);
             newest = Stream.concat(kept, Stream.of(done)).toList();
         }

@@ -21,6 +21,7 @@ public record AddActions(CurrentSession current, Notifications notifications)
     @Override
     public CompletableFuture<?> add(Forms.Topic topic) {
         return current.attempt(
+                say("Add %s", topic.name()),
                 now -> now.create(topic),
                 new Undo.Step(
                         say("the topic %s is deleted", topic.name()),
@@ -29,12 +30,18 @@ public record AddActions(CurrentSession current, Notifications notifications)
 
     @Override
     public CompletableFuture<?> add(Forms.Producer producer) {
-        return current.attempt(now -> now.start(producer), stopped(producer.name()));
+        return current.attempt(
+                say("Add %s", producer.name()),
+                now -> now.start(producer),
+                stopped(producer.name()));
     }
 
     @Override
     public CompletableFuture<?> add(Forms.Consumer consumer) {
-        return current.attempt(now -> now.start(consumer), stopped(consumer.name()));
+        return current.attempt(
+                say("Add %s", consumer.name()),
+                now -> now.start(consumer),
+                stopped(consumer.name()));
     }
 
     @Override
@@ -42,6 +49,7 @@ public record AddActions(CurrentSession current, Notifications notifications)
         Forms.Producer before =
                 current.controls().flatMap(now -> now.producer(producer.name())).orElse(producer);
         return current.attempt(
+                say("Change %s", producer.name()),
                 now -> now.change(producer),
                 new Undo.Step(
                         say("%s has its old settings", producer.name()),
@@ -53,6 +61,7 @@ public record AddActions(CurrentSession current, Notifications notifications)
         Forms.Consumer before =
                 current.controls().flatMap(now -> now.consumer(consumer.name())).orElse(consumer);
         return current.attempt(
+                say("Change %s", consumer.name()),
                 now -> now.change(consumer),
                 new Undo.Step(
                         say("%s has its old settings", consumer.name()),
@@ -63,6 +72,7 @@ public record AddActions(CurrentSession current, Notifications notifications)
         Set<Integer> added = ConcurrentHashMap.newKeySet();
         CompletableFuture<?> done =
                 current.attempt(
+                        say("Add a broker"),
                         now -> {
                             List<Integer> before = now.cluster().nodeIds();
                             now.perform(new Action.AddBroker());

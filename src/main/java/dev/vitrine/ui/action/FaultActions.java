@@ -7,6 +7,7 @@ import dev.vitrine.fault.FaultDescription;
 import dev.vitrine.fault.Links;
 import dev.vitrine.live.Cluster;
 import dev.vitrine.live.NodeStatus;
+import dev.vitrine.picture.shapes.DrawingAction;
 import dev.vitrine.text.Message;
 import dev.vitrine.ui.run.CurrentSession;
 import dev.vitrine.ui.run.Session;
@@ -19,6 +20,12 @@ import java.util.function.Consumer;
 public record FaultActions(CurrentSession current) {
 
     public void apply(Fault fault) {
+        apply(say(describe(fault).sentence()), List.of(fault));
+    }
+
+    /// @param faults of one kind; they are undone together
+    void apply(String name, List<Fault> faults) {
+        Fault fault = faults.getFirst();
         FaultDescription description = describe(fault);
         Undo.Step step;
         if (fault instanceof Fault.Restart(int node)) {
@@ -37,7 +44,7 @@ public record FaultActions(CurrentSession current) {
         } else {
             step = new Undo.Step(say(description.undone()), back(fault));
         }
-        current.command(now -> now.apply(fault), step);
+        current.command(name, now -> faults.forEach(now::apply), step);
     }
 
     private static FaultDescription describe(Fault fault) {
@@ -94,6 +101,7 @@ public record FaultActions(CurrentSession current) {
         List<Fault> before = current.faults();
         List<Fault> others = before.stream().filter(each -> !each.equals(fault)).toList();
         current.command(
+                say(describe(end).sentence()),
                 now -> restore(now, stillWanted(now, others, end)),
                 new Undo.Step(
                         say(describe(end).undone()),
@@ -115,5 +123,19 @@ public record FaultActions(CurrentSession current) {
                 session.apply(fault);
             }
         }
+    }
+
+    /// Runs a button on a broker's card.
+    public void press(DrawingAction action) {
+        int node = action.node();
+        apply(
+                switch (action.verb()) {
+                    case KILL -> new Fault.Kill(node, false);
+                    case PAUSE -> new Fault.Pause(node);
+                    case RESUME -> new Fault.Resume(node);
+                    case RESTART -> new Fault.Restart(node);
+                    case MORE, TURN, ANSWER ->
+                            throw new IllegalStateException(action.verb() + " is no fault");
+                });
     }
 }

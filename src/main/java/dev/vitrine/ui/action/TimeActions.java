@@ -39,11 +39,6 @@ public final class TimeActions implements TimeBar.Actions {
     }
 
     @Override
-    public void undo() {
-        current.undo();
-    }
-
-    @Override
     public void togglePause() {
         if (travel.pastMs().isPresent()) {
             travel.player().toggle();

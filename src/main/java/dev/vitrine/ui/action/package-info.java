@@ -1,3 +1,2 @@
-/// Runs what the buttons and forms around the stage request: [AddActions], [BrokerActions],
-/// [FaultActions], [InspectorActions] and [TimeActions].
+/// Runs what the menus, buttons and forms of free play request, and what the user drags.
 package dev.vitrine.ui.action;

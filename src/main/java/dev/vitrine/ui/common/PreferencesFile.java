@@ -219,4 +219,8 @@ final class PreferencesFile {
         }
         RetriedFiles.move(unfinished, to);
     }
+
+    Path sibling(String name) {
+        return file.resolveSibling(name);
+    }
 }

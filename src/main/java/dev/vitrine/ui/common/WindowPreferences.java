@@ -95,6 +95,11 @@ public final class WindowPreferences {
                 .resolve("vitrine");
     }
 
+    /// Where the clusters of free play are kept; empty if nothing is stored.
+    public Optional<Path> clusters() {
+        return Optional.ofNullable(file).map(it -> it.sibling("clusters"));
+    }
+
     /// Whether there was no file when the window opened.
     public boolean isFirstVisit() {
         return isFirstVisit;

@@ -51,7 +51,12 @@ final class ActionCommands {
 
     /// @param note one or two sentences
     /// @param line the command
-    record Shown(String note, String line) {
+    /// @param inShort the command of Kafka without the address, or else what stands in its place
+    record Shown(String note, String line, String inShort) {
+        Shown(String note, String line) {
+            this(note, line, line);
+        }
+
         List<ConsoleLine> lines() {
             return List.of(ConsoleLine.note("# " + note), ConsoleLine.typed(line));
         }
@@ -191,7 +196,7 @@ final class ActionCommands {
     }
 
     private static Shown served(String what, String line) {
-        return new Shown(say("%s The line for vitrine serve:", what), line);
+        return new Shown(say("%s The line for vitrine serve:", what), line, what);
     }
 
     private Shown kafka(String note, Tool tool, List<String> words) {
@@ -203,7 +208,8 @@ final class ActionCommands {
                         .min(Comparator.comparing(node -> !node.isUp()))
                         .map(node -> command.at("localhost:" + node.brokerPort()))
                         .orElse(command)
-                        .text());
+                        .text(),
+                command.text());
     }
 
     private static final class Options {

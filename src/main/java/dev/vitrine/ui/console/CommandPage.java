@@ -50,4 +50,18 @@ public final class CommandPage extends VBox {
             copy.setDisable(true);
         }
     }
+
+    /// The first commands of Kafka among these actions, or else what an operator or a program does.
+    public static String inShort(List<Action> actions, Snapshot cluster) {
+        List<Action> requests =
+                actions.stream().filter(Action.Administrative.class::isInstance).toList();
+        return (requests.isEmpty() ? actions : requests)
+                .stream()
+                        .map(new ActionCommands(cluster)::of)
+                        .map(ActionCommands.Shown::inShort)
+                        .filter(each -> !each.isEmpty())
+                        .distinct()
+                        .limit(2)
+                        .collect(Collectors.joining("\n"));
+    }
 }

@@ -4,6 +4,7 @@ import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.live.Cluster;
 import dev.vitrine.run.ClusterSetup;
+import dev.vitrine.run.saved.KeptClusters;
 import dev.vitrine.ui.common.Notifications;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.model.PortOffer;
@@ -11,6 +12,7 @@ import dev.vitrine.ui.run.Session;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 
 /// The setup of the window's clusters: what the command line says, and the port that the user chose
@@ -64,14 +66,12 @@ public final class ClusterChoice {
         isChanged = true;
     }
 
-    /// @param isLesson whether the cluster is that of a lesson, which a change would end
-    PortOffer offer(Cluster running, boolean isLesson) {
+    PortOffer offer(Cluster running) {
         boolean offersKafkaPort =
                 running.nodes().getFirst().brokerPort() != ClusterSetup.KAFKA_PORT
                         && !hasKafkaPortForOthers(setup);
         return new PortOffer(
                 offersKafkaPort,
-                offersKafkaPort && !isLesson,
                 setup.port().equals(OptionalInt.of(ClusterSetup.KAFKA_PORT)),
                 running.secondBootstrap(),
                 running.loginBootstrap());
@@ -125,5 +125,10 @@ public final class ClusterChoice {
         }
         String all = String.join(" ", sentences);
         return all.length() > CHARS_MAX ? all.substring(0, CHARS_MAX) + "…" : all;
+    }
+
+    /// Empty if this window stores nothing.
+    public Optional<KeptClusters> kept() {
+        return preferences.clusters().map(KeptClusters::new);
     }
 }

@@ -749,6 +749,14 @@ public final class Lessons {
         });
     }
 
+    /// Starts free play with a cluster that Vitrine has kept.
+    void continueCluster(Path folder) {
+        sessions.askBeforeEnd(() -> {
+            forgetLesson();
+            sessions.continueWith(folder);
+        });
+    }
+
     /// Leaves a lesson or the first screen for free play. Free play goes on as it is.
     ///
     /// @param then runs unless the user keeps the lesson's cluster

@@ -1,6 +1,5 @@
 package dev.vitrine.ui.course;
 
-import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.ui.model.PortOffer;
 
 import java.util.function.Supplier;
@@ -11,9 +10,6 @@ public interface RunTitle {
     void breadcrumb(Supplier<String> where);
 
     void breadcrumbOfLesson(String title);
-
-    /// Shows the timings in use.
-    void timings(TimingPreset used);
 
     /// Offers other ports for the brokers.
     void ports(PortOffer offer);

@@ -11,12 +11,13 @@ import dev.vitrine.live.EventHub;
 import dev.vitrine.player.Audience;
 import dev.vitrine.player.StepSkip;
 import dev.vitrine.projection.refusal.Refusal;
-import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.recording.Recording;
 import dev.vitrine.run.ClusterSetup;
 import dev.vitrine.run.RecordedRun;
 import dev.vitrine.run.action.ActionLog;
+import dev.vitrine.run.saved.ClusterPlan;
+import dev.vitrine.run.saved.KeptCluster;
 import dev.vitrine.ui.common.Commands;
 import dev.vitrine.ui.common.Notifications;
 import dev.vitrine.ui.model.LessonModel;
@@ -82,6 +83,7 @@ public final class Sessions {
     private @Nullable OwnChanges changes;
 
     private Consumer<Runnable> discardQuestion = Runnable::run;
+    private Runnable onStarted = () -> {};
     private TimingPreset freePlay = TimingPreset.CLASSROOM;
 
     /// How the running cluster began; null for a lesson, a fork or a file.
@@ -136,17 +138,37 @@ public final class Sessions {
     /// Runs something that ends the running cluster. Asks first if the user's own work would be
     /// deleted with it.
     public void askBeforeEnd(Runnable ending) {
-        boolean hasWork =
-                changes != null
-                        && (changes.exist()
-                                || travel.branches().running().origin() != null
-                                || view.now().topics().stream()
-                                        .anyMatch(Snapshot.TopicView::isFedFromOutside));
-        if (hasWork) {
+        if (hasWork() && kept().isEmpty()) {
             discardQuestion.accept(ending);
         } else {
             ending.run();
         }
+    }
+
+    /// Looks for what the user has done outside the window's controls.
+    public void observe() {
+        Session running = current.session();
+        if (changes != null
+                && changes.observe(view.now())
+                && running != null
+                && kept().isPresent()) {
+            commands.run(() -> running.changePlan(ClusterPlan::changed));
+        }
+    }
+
+    private boolean hasWork() {
+        observe();
+        return changes != null && (changes.exist() || travel.branches().running().origin() != null);
+    }
+
+    /// The folder of the running cluster, if Vitrine keeps it.
+    Optional<KeptCluster> kept() {
+        return Optional.ofNullable(current.session()).flatMap(Session::kept);
+    }
+
+    /// @param onStarted runs after each start of a cluster
+    void setOnStarted(Runnable onStarted) {
+        this.onStarted = onStarted;
     }
 
     /// Ends the running cluster and shows a run from a file.
@@ -202,19 +224,35 @@ public final class Sessions {
         Topology topology = setup.forWindow().topology();
         TimingPreset timings = freePlay;
         replace(
-                hub -> Session.open(setup, timings, data, hub),
+                hub ->
+                        new FreePlayStart(setup, this::showError)
+                                .fresh(timings, data, choice.kept(), hub),
                 null,
                 null,
                 started -> {
                     if (data == null) {
                         keepScript(started, topology, null);
                     }
-                    started.fill(
-                            start.actions(),
-                            why -> showError(say("The run stopped early: %s.", why)),
-                            this::failed);
+                    fill(started, start.actions());
                 });
         startingPoint = start;
+    }
+
+    /// Ends the running cluster, and continues one that Vitrine has kept.
+    void continueWith(Path folder) {
+        lessonModel.leave();
+        bar.breadcrumb(() -> say("Free play"));
+        FreePlayStart start = new FreePlayStart(choice.setup(), this::showError);
+        replace(
+                hub -> start.continued(folder, hub),
+                null,
+                null,
+                started -> fill(started, started.plan().orElseThrow().actions()));
+    }
+
+    private void fill(Session started, List<Action> actions) {
+        started.fill(
+                actions, why -> showError(say("The run stopped early: %s.", why)), this::failed);
     }
 
     /// How free play began, until the user's first action.
@@ -360,6 +398,7 @@ public final class Sessions {
                 replay.sideBySide() == null ? null : rightHub,
                 started -> {
                     keepScript(started, replay.topology(), null);
+                    started.follow(ClusterPlan.of(replay.topology(), timings), this::showError);
                     view.showSides(started);
                     started.play(audience.apply(started), this::failed);
                 });
@@ -429,6 +468,9 @@ public final class Sessions {
     ///
     /// @return the number of the next request
     private int leave() {
+        if (hasWork()) {
+            kept().ifPresent(folder -> folder.setWanted(true));
+        }
         current.replace(null);
         if (lessonLayout != null) {
             lessonLayout.showOneCluster();
@@ -461,9 +503,10 @@ public final class Sessions {
     private void started(Session started) {
         current.replace(started);
         view.show(started.run());
-        bar.timings(started.run().timings());
-        bar.ports(choice.offer(started.cluster(), isInLesson()));
+
+        bar.ports(choice.offer(started.cluster()));
         choice.announce(started, notifications);
+        onStarted.run();
     }
 
     /// A lesson explains its own refusals.

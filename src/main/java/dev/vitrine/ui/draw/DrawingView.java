@@ -20,9 +20,11 @@ import javafx.beans.value.ObservableValue;
 import javafx.geometry.Point2D;
 import javafx.scene.AccessibleRole;
 import javafx.scene.Cursor;
+import javafx.scene.Node;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
+import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.input.ScrollEvent;
 import javafx.scene.input.ZoomEvent;
@@ -33,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
@@ -80,6 +83,7 @@ public final class DrawingView extends Region {
             };
 
     private final DrawingCanvas canvas;
+    private final Region focusRing = new Region();
     private boolean isOutdated;
     private Runnable onDrawn = () -> {};
     private DrawingSource source;
@@ -99,7 +103,7 @@ public final class DrawingView extends Region {
     private @Nullable String focusedElement;
     private @Nullable DrawnElement hovered;
     private @Nullable Point2D grip;
-    private boolean dragged;
+    private boolean hasWalked;
     private boolean tellsRecords;
 
     /// The factor of a pinch since its last step.
@@ -115,6 +119,8 @@ public final class DrawingView extends Region {
         this.canvas = new DrawingCanvas(measure, ground);
         canvasUpdater.setManaged(false);
         getChildren().addAll(canvas.node(), canvasUpdater);
+        focusRing.getStyleClass().add("v-focus-ring");
+        addOver(focusRing);
         isShown.subscribe((before, now) -> {
             tooltip.hide();
             redraw();
@@ -124,6 +130,7 @@ public final class DrawingView extends Region {
         setAccessibleText(source.describe(snapshot));
         tooltip.setShowDelay(Duration.millis(TIP_DELAY_MS));
         selection.subscribe(this::redraw);
+        selection.subscribe(_ -> hasWalked = false);
         LiveText.onChange(
                 this,
                 () -> {
@@ -262,6 +269,25 @@ public final class DrawingView extends Region {
                 : new Point2D(element.bounds().centreX(), element.bounds().centreY() - scrollY);
     }
 
+    /// How far the drawing has scrolled up.
+    public double scrollY() {
+        return scrollY;
+    }
+
+    /// Shows a node over the drawing. The caller places it, and the mouse ignores it.
+    public void addOver(Node node) {
+        node.setManaged(false);
+        node.setMouseTransparent(true);
+        getChildren().add(node);
+    }
+
+    /// The thing that the keyboard has moved to since the selection last changed.
+    public Optional<Subject> focusedSubject() {
+        return Optional.ofNullable(isFocused() && hasWalked ? focusedElement : null)
+                .map(drawing()::element)
+                .map(DrawnElement::subject);
+    }
+
     /// Paints everything again, so that the pixels do not depend on earlier drawings.
     public void repaint() {
         drawIfOutdated();
@@ -322,6 +348,7 @@ public final class DrawingView extends Region {
 
     @Override
     protected void layoutChildren() {
+        focusRing.resize(getWidth(), getHeight());
         if (canvas.resize(getWidth(), getHeight(), resolution)) {
             redraw();
         }
@@ -359,7 +386,6 @@ public final class DrawingView extends Region {
 
     private void grip(MouseEvent event) {
         grip = new Point2D(event.getX(), event.getY());
-        dragged = false;
     }
 
     private void drag(MouseEvent event) {
@@ -374,7 +400,6 @@ public final class DrawingView extends Region {
                 event.getY(),
                 event.getX() - from.getX(),
                 event.getY() - from.getY());
-        dragged |= !event.isStillSincePress();
     }
 
     private boolean move(Gesture.Kind kind, double x, double y, double dx, double dy) {
@@ -408,7 +433,9 @@ public final class DrawingView extends Region {
 
     private void click(MouseEvent event) {
         requestFocus();
-        if (dragged || DoubleClicks.isSecond(event)) {
+        if (!event.isStillSincePress()
+                || event.getButton() == MouseButton.SECONDARY
+                || DoubleClicks.isSecond(event)) {
             return;
         }
         DrawnElement element = at(event.getX(), event.getY());
@@ -501,6 +528,7 @@ public final class DrawingView extends Region {
         }
         DrawnElement element = stops.get(next);
         focusedElement = element.id();
+        hasWalked = true;
         setAccessibleText(element.tip());
         reveal(element.bounds());
         redraw();

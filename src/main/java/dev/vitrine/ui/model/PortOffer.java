@@ -3,16 +3,12 @@ package dev.vitrine.ui.model;
 /// What the top bar offers beside the brokers' address.
 ///
 /// @param kafkaPort whether the user can change to `localhost:9092`
-/// @param hasButton whether a button in the bar does that too, and not only the address's menu
 /// @param defaultPort whether the user can change back to Vitrine's own port
 /// @param forContainers the addresses of the second listener; empty for none
 /// @param forLogins the addresses of the SASL listener; empty for none
 public record PortOffer(
-        boolean kafkaPort,
-        boolean hasButton,
-        boolean defaultPort,
-        String forContainers,
-        String forLogins) {
+        boolean kafkaPort, boolean defaultPort, String forContainers, String forLogins) {
+
     /// While no cluster runs.
-    public static final PortOffer NONE = new PortOffer(false, false, false, "", "");
+    public static final PortOffer NONE = new PortOffer(false, false, "", "");
 }

@@ -64,7 +64,8 @@ public enum StartingPoint {
     /// What to do first.
     public String hint() {
         return switch (this) {
-            case ORDERS -> say("Press × on a broker, or add a consumer.");
+            case ORDERS ->
+                    say("Press × on a broker, or right-click anything to see what you can do.");
             case EMPTY -> say("Add a topic, and then a producer and a consumer.");
             case RACKS -> say("Press × on both brokers of one rack.");
             case TWO_GROUPS -> say("Add a consumer to the group billing, and watch its lag.");

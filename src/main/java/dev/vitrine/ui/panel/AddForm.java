@@ -164,7 +164,7 @@ public class AddForm extends VBox {
     void explain(String text) {
         Label label = PanelParts.text(text);
         label.setMaxWidth(FIELD_WIDTH + 110);
-        getChildren().set(getChildren().indexOf(rows), label);
+        rows.add(label, 0, rows.getRowCount(), 2, 1);
     }
 
     final void add(String name, String label, Region field) {

@@ -8,9 +8,9 @@ import dev.vitrine.lesson.SideBySide;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.ui.model.Forms;
 import dev.vitrine.ui.model.Futures;
+import dev.vitrine.ui.offer.Offer;
 import dev.vitrine.workload.HandRecord;
 
-import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
@@ -134,9 +134,11 @@ public final class AddPopovers {
         form.firstField().requestFocus();
     }
 
-    /// @param place the form is shown above or below it, within `from`
-    void show(Node from, Bounds place, Region form) {
-        flyout.show(from, place, form);
+    /// Asks the question of an offer, or for its value.
+    ///
+    /// @param then receives what is to be run
+    public void ask(Offer offer, String title, Node button, Consumer<Offer.Effect> then) {
+        show(button, new OfferForm(offer, title, snapshot, this::hide, then));
     }
 
     /// Closes this form, unless another one has replaced it.

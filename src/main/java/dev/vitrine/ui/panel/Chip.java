@@ -1,17 +1,14 @@
 package dev.vitrine.ui.panel;
 
-import javafx.scene.AccessibleAction;
-import javafx.scene.AccessibleRole;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
-import javafx.scene.input.KeyCode;
 import javafx.scene.layout.Region;
 
 /// A short text in a bar. It can be shortened; its tooltip has the full text and an explanation. An
 /// empty chip is hidden.
 public final class Chip extends Label {
     private final Tooltip tip = new Tooltip();
-    private Runnable onPress = () -> {};
+
     private String text = "";
     private String inShort = "";
     private double least;
@@ -40,30 +37,6 @@ public final class Chip extends Label {
         return Math.min(least, prefWidth(height));
     }
 
-    /// Makes the chip a button.
-    public void setOnPress(Runnable onPress) {
-        this.onPress = onPress;
-        getStyleClass().add("v-pressable");
-        setFocusTraversable(true);
-        setAccessibleRole(AccessibleRole.BUTTON);
-        setOnMouseClicked(event -> onPress.run());
-        setOnKeyPressed(event -> {
-            if (event.getCode() == KeyCode.ENTER || event.getCode() == KeyCode.SPACE) {
-                onPress.run();
-                event.consume();
-            }
-        });
-    }
-
-    @Override
-    public void executeAccessibleAction(AccessibleAction action, Object... parameters) {
-        if (action == AccessibleAction.FIRE) {
-            onPress.run();
-        } else {
-            super.executeAccessibleAction(action, parameters);
-        }
-    }
-
     /// @param text the text; empty hides the chip
     /// @param inShort the short form
     /// @param meaning an explanation for the tooltip; may be empty
@@ -85,11 +58,6 @@ public final class Chip extends Label {
     public void away(boolean chosen) {
         away = chosen;
         write();
-    }
-
-    /// Whether it has a text but is hidden.
-    public boolean isAway() {
-        return away && !text.isEmpty();
     }
 
     /// The full text, also while it is hidden; may be empty.

@@ -15,26 +15,25 @@ import dev.vitrine.ui.view.View;
 import javafx.beans.binding.Bindings;
 import javafx.beans.property.ReadOnlyStringProperty;
 import javafx.beans.property.ReadOnlyStringWrapper;
-import javafx.css.PseudoClass;
 import javafx.fxml.FXML;
 import javafx.scene.Cursor;
 import javafx.scene.Node;
-import javafx.scene.control.ToggleButton;
-import javafx.scene.control.ToggleGroup;
-import javafx.scene.control.Tooltip;
+import javafx.scene.control.Label;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
 import java.util.function.Supplier;
 
 /// The part below the stage: the events as text and the views, one tab each. Its upper edge can be
-/// dragged. While it is folded it shows only its tabs.
+/// dragged. Its tabs stand below it, so they stay where they are.
 @SuppressWarnings("NullAway.Init")
 public final class Drawer extends BorderPane {
     /// The tab with the events as text.
@@ -45,36 +44,22 @@ public final class Drawer extends BorderPane {
 
     /// Share of the window's height for a view unless the user chose one. The stage of a usual
     /// window still has room for logs.
-    private static final double VIEW_SHARE = 0.3;
+    private static final double VIEW_SHARE = 0.47;
 
     private static final double HEIGHT_MIN = 120;
 
     private static final double EDGE = 5;
-    private static final double TAB_GAP = 4;
-
-    /// A narrower drawer moves its tabs closer together, so that the tools fit beside them.
-    private static final double CLOSE_BELOW = 1_450;
-
-    /// Up to this width, close tabs have no gaps.
-    private static final double GAPS_ABOVE = 1_250;
-
-    /// An even narrower one also has smaller letters on them.
-    private static final double SMALL_BELOW = 720;
-
-    private static final PseudoClass SMALL = PseudoClass.getPseudoClass("small");
-    private static final PseudoClass CLOSE = PseudoClass.getPseudoClass("close");
-    private static final PseudoClass FOLDED = PseudoClass.getPseudoClass("folded");
 
     @FXML private ResponsiveRow head;
-    @FXML private HBox tabRow;
+    @FXML private Label title;
     @FXML private HBox besideTabs;
     @FXML private HBox belowTabs;
     @FXML private HBox tools;
     private final ActivityPanel story;
     private final Map<String, View> views = new LinkedHashMap<>();
     private final Map<String, Node> panes = new LinkedHashMap<>();
-    private final ToggleGroup group = new ToggleGroup();
-    private final Map<String, ToggleButton> tabs = new LinkedHashMap<>();
+    private final DrawerTabs tabs = new DrawerTabs(this::choose);
+    private final Map<String, Supplier<String>> titles = new HashMap<>();
     private final DrawingView view;
     private final ReadOnlyStringWrapper shown = new ReadOnlyStringWrapper(this, "shown", "");
     private DoubleConsumer onHeight = height -> {};
@@ -101,34 +86,19 @@ public final class Drawer extends BorderPane {
         view.setId("lens");
         view.selectionProperty().bindBidirectional(model.selectionProperty());
         model.marksProperty().subscribe(view::setMarks);
-        tabRow.getChildren()
-                .add(tab(STORY, () -> say("What happened"), () -> say("All events as text")));
+        tab(STORY, () -> say("What happened"), () -> say("All events as text"));
         for (View tabView : views) {
             this.views.put(tabView.id(), tabView);
-            tabRow.getChildren().add(tab(tabView.id(), tabView::title, tabView::purpose));
+            tab(tabView.id(), tabView::title, tabView::purpose);
             tabView.onChange(view::redraw);
         }
         for (HBox place : List.of(besideTabs, belowTabs)) {
             place.managedProperty()
                     .bind(Bindings.isNotEmpty(place.getChildren()).and(tools.managedProperty()));
         }
-        PanelParts.shrinkWhenNarrow(tabRow, this);
+        LiveText.onChange(this, () -> open(shown.get()));
         head.setSteps(
                 List.of(below -> (below ? belowTabs : besideTabs).getChildren().setAll(tools)));
-        head.widthProperty()
-                .map(width -> width.doubleValue() < SMALL_BELOW)
-                .subscribe(small -> {
-                    tabRow.pseudoClassStateChanged(SMALL, small);
-                    head.fit();
-                });
-        head.widthProperty()
-                .subscribe(width -> {
-                    boolean close = width.doubleValue() < CLOSE_BELOW;
-                    double spare = Math.max(0, width.doubleValue() - GAPS_ABOVE);
-                    tabRow.setSpacing(close ? Math.floor(spare / tabs.size()) : TAB_GAP);
-                    tabRow.pseudoClassStateChanged(CLOSE, close);
-                    head.fit();
-                });
         setOnMouseMoved(
                 event -> setCursor(!isFolded && event.getY() < EDGE ? Cursor.V_RESIZE : null));
         setOnMouseDragged(event -> {
@@ -143,31 +113,25 @@ public final class Drawer extends BorderPane {
     /// Adds a last tab, which has controls instead of a drawing.
     public void addTab(String id, Supplier<String> title, Supplier<String> purpose, Node pane) {
         panes.put(id, pane);
-        tabRow.getChildren().add(tab(id, title, purpose));
+        tab(id, title, purpose);
     }
 
-    private ToggleButton tab(String id, Supplier<String> title, Supplier<String> purpose) {
-        ToggleButton tab = new ToggleButton();
-        LiveText.keep(tab.textProperty(), title);
-        tab.setId("tab-" + id);
-        tab.getStyleClass().add("v-tab");
-        Tooltip tip = new Tooltip();
-        LiveText.keep(tip.textProperty(), purpose);
-        tab.setTooltip(tip);
-        tab.accessibleTextProperty()
-                .bind(Bindings.concat(tab.textProperty(), ". ", tip.textProperty()));
-        tab.setToggleGroup(group);
-        tab.setMinWidth(0);
-        tab.setOnAction(event -> {
-            open(id);
-            onTab.run();
-            if (panes.containsKey(id)) {
-                // Otherwise the letters that the user types would be keys of the window.
-                getCenter().requestFocus();
-            }
-        });
-        tabs.put(id, tab);
-        return tab;
+    private void tab(String id, Supplier<String> name, Supplier<String> purpose) {
+        titles.put(id, name);
+        tabs.add(id, name, purpose);
+    }
+
+    private void choose(String id) {
+        open(id);
+        onTab.run();
+        if (panes.containsKey(id)) {
+            // Otherwise the letters that the user types would be keys of the window.
+            getCenter().requestFocus();
+        }
+    }
+
+    public Region tabs() {
+        return tabs;
     }
 
     private static void keepWhole(Node tool) {
@@ -183,18 +147,16 @@ public final class Drawer extends BorderPane {
 
     /// The tabs' ids in order.
     public List<String> ids() {
-        return List.copyOf(tabs.keySet());
+        return tabs.ids();
     }
 
     /// Opens a tab; an unknown id opens the events.
     public void open(String id) {
         View tabView = views.get(id);
-        String known = tabs.containsKey(id) ? id : STORY;
+        String known = titles.containsKey(id) ? id : STORY;
         Node pane = panes.get(id);
-        ToggleButton tab = tabs.get(known);
-        if (tab != null) {
-            tab.setSelected(!isFolded);
-        }
+        tabs.select(isFolded ? "" : known);
+        title.setText(Objects.requireNonNull(titles.get(known)).get());
         List<Node> its =
                 isFolded || pane != null
                         ? List.of()
@@ -217,7 +179,7 @@ public final class Drawer extends BorderPane {
 
     public void setFolded(boolean isFolded) {
         this.isFolded = isFolded;
-        pseudoClassStateChanged(FOLDED, isFolded);
+
         open(shown.get());
     }
 
@@ -228,7 +190,7 @@ public final class Drawer extends BorderPane {
 
     /// Where the keyboard enters it.
     public Node firstStop() {
-        return isFolded ? tabRow : getCenter();
+        return isFolded ? tabs : getCenter();
     }
 
     public void show(Snapshot snapshot, long nowMs) {

@@ -14,13 +14,8 @@ import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.projection.snapshot.Snapshot.TopicView;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.model.WindowModel;
-import dev.vitrine.ui.theme.Styles;
 
-import javafx.event.ActionEvent;
-import javafx.geometry.Bounds;
 import javafx.scene.Node;
-import javafx.scene.layout.Region;
-import javafx.scene.layout.VBox;
 
 import org.jspecify.annotations.Nullable;
 
@@ -33,8 +28,9 @@ import java.util.function.Supplier;
 /// The small forms for faults that need input.
 public final class FaultForms {
     private static final int FRAME_DELAY_MS = 1_000;
-    private static final int SLOW_DISK_MS = 50;
-    private static final double OFFER_WIDTH = 316;
+
+    /// Enough to see it, and not too much for the cluster.
+    public static final int SLOW_DISK_MS = 50;
 
     private final AddPopovers popovers;
     private final WindowModel model;
@@ -76,24 +72,8 @@ public final class FaultForms {
         return Route.ALL;
     }
 
-    /// Shows buttons in a small card, which closes when one of them is pressed.
-    ///
-    /// @param place the card is placed below or above this area of `stage`
-    void offer(String title, Region buttons, Node stage, Bounds place) {
-        VBox card = new VBox(PanelParts.label(title, Styles.STRONG), buttons);
-        card.setId("offer");
-        card.setPrefWidth(OFFER_WIDTH);
-        card.getStyleClass().add(PanelStyles.FORM);
-        card.addEventHandler(ActionEvent.ACTION, event -> popovers.hide(card));
-        popovers.show(stage, place, card);
-        Node first = buttons.lookup(".button");
-        if (first != null) {
-            first.requestFocus();
-        }
-    }
-
     /// Delivers a frame after a while.
-    void delayFrame(Held frame, Node button) {
+    public void delayFrame(Held frame, Node button) {
         AddForm form = new AddForm("delay-frame", FrameText.title(frame), say("Delay"));
         NumberField ms = new NumberField();
         ms.offer(1, Fault.DELAY_MS_MAX, FRAME_DELAY_MS);
@@ -104,7 +84,7 @@ public final class FaultForms {
     // ---- nodes ---------------------------------------------------------------------------------
 
     /// Slows down a node's disk.
-    void slowDisk(NodeView node, Node button) {
+    public void slowDisk(NodeView node, Node button) {
         int now = node.faults().slowDiskMs();
         AddForm form = new AddForm("slow-disk", say("Disk of %s", nameOf(node)), say("Slow down"));
         NumberField ms = new NumberField();
@@ -114,7 +94,7 @@ public final class FaultForms {
     }
 
     /// Sets a node's clock ahead, or behind.
-    void clock(NodeView node, Node button) {
+    public void clock(NodeView node, Node button) {
         String title = say("Clock of %s", nameOf(node));
         boolean isRight = node.faults().skewMs() == 0;
         ClockForm form = new ClockForm(title, isRight, ms -> submit(new Fault.Skew(node.id(), ms)));
@@ -128,7 +108,7 @@ public final class FaultForms {
     }
 
     /// Corrupts the newest batch in one of a node's logs.
-    void corrupt(NodeView node, Node button) {
+    public void corrupt(NodeView node, Node button) {
         List<TopicPartition> logs = logsWithRecords(node);
         if (logs.isEmpty()) {
             return;
@@ -150,10 +130,6 @@ public final class FaultForms {
                 });
     }
 
-    boolean hasRecords(NodeView node) {
-        return !logsWithRecords(node).isEmpty();
-    }
-
     private static boolean hasRecords(@Nullable ReplicaView log) {
         return log != null && log.logEndOffset() > log.logStartOffset();
     }
@@ -166,46 +142,6 @@ public final class FaultForms {
                 .filter(partition -> hasRecords(partition.log(node.id())))
                 .map(PartitionView::id)
                 .toList();
-    }
-
-    /// Asks the user before a topic is deleted.
-    void deleteTopic(String topic, Node button, Runnable delete) {
-        AddForm form =
-                new AddForm("delete-topic", say("Delete the topic %s?", topic), say("Delete"));
-        form.explain(
-                say(
-                        "Its records are deleted, and Vitrine's clients of this topic stop. You"
-                                + " can't undo this."));
-        ask(form, button, delete);
-    }
-
-    void removeBroker(int broker, Node button, Runnable remove) {
-        AddForm form =
-                new AddForm("remove-broker", say("Remove broker %s?", broker), say("Remove"));
-        form.explain(
-                say("If it has replicas, they move to the other brokers. You can't undo this."));
-        ask(form, button, remove);
-    }
-
-    private void ask(AddForm form, Node button, Runnable agreed) {
-        form.offerCancel(() -> popovers.hide(form));
-        form.onSubmit(
-                Optional::empty,
-                () -> {
-                    popovers.hide(form);
-                    agreed.run();
-                });
-        popovers.show(button, form);
-    }
-
-    /// Asks the user before it deletes all data of a node.
-    void wipe(NodeView node, Node button) {
-        AddForm form = new AddForm("wipe", say("Wipe the disk of %s?", nameOf(node)), say("Wipe"));
-        form.explain(
-                say(
-                        "It loses all stored data. You can't undo this. After a restart, it copies"
-                                + " its logs from the other replicas."));
-        ask(button, form, () -> new Fault.Wipe(node.id()));
     }
 
     /// Shows a form whose button applies one fault.

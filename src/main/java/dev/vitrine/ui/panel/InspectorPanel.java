@@ -1,7 +1,6 @@
 package dev.vitrine.ui.panel;
 
 import dev.vitrine.event.TopicPartition;
-import dev.vitrine.fault.Fault;
 import dev.vitrine.projection.snapshot.Snapshot.NodeState;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
@@ -18,16 +17,16 @@ import dev.vitrine.ui.view.logs.CompactLogsView;
 import dev.vitrine.ui.view.logs.LogPort;
 import dev.vitrine.ui.view.logs.RecordActions;
 import dev.vitrine.workload.Administrator.Owner;
-import dev.vitrine.workload.TransactionCall;
 
 import javafx.application.Platform;
 import javafx.fxml.FXML;
-import javafx.geometry.Bounds;
 import javafx.geometry.Insets;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
+import javafx.scene.control.ScrollPane;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
 import org.jspecify.annotations.Nullable;
@@ -50,35 +49,6 @@ public final class InspectorPanel extends VBox {
 
     /// Runs what the buttons request.
     public interface Actions extends SettingsPart.Actions {
-        /// Opens a form for a client's settings below a button.
-        void change(String client, Node button);
-
-        void apply(Fault fault);
-
-        /// Shows the bytes of the selected frame.
-        void readBytes();
-
-        /// Shows the causes of the selected item's last change.
-        void why();
-
-        void send(String producer, int records);
-
-        void transact(String producer, TransactionCall call);
-
-        void stopClient(String client);
-
-        void removeBroker(int broker);
-
-        void deleteTopic(String topic);
-
-        void deleteGroup(String group);
-
-        /// Ends a client as if its process had been killed.
-        void crashClient(String client);
-
-        /// Pauses or resumes a consumer.
-        void pauseClient(String client, boolean paused);
-
         LogPort logs();
 
         RecordActions records();
@@ -88,26 +58,24 @@ public final class InspectorPanel extends VBox {
         CompletableFuture<List<RecordRow>> newest(TopicPartition id);
     }
 
+    @FXML private ScrollPane scroll;
     @FXML private Label kind;
     @FXML private Label title;
     @FXML private FlowPane findings;
     @FXML private VBox replicas;
     @FXML private VBox tables;
     private final WindowModel model;
-    private final Actions actions;
-    private final FaultForms forms;
+
     private final DetailGrid details = new DetailGrid();
     private final ActionButtons buttons;
     private final DrawingView microscope;
     private final SettingsPart settings;
     private final RecordsPart records;
 
-    /// @param forms for faults that need input
-    public InspectorPanel(WindowModel model, Actions actions, FaultForms forms) {
+    public InspectorPanel(WindowModel model, Actions actions, OfferSource offers) {
         this.model = model;
-        this.actions = actions;
-        this.forms = forms;
-        buttons = new ActionButtons(model, actions, forms, "inspector");
+
+        buttons = new ActionButtons(offers);
         records = new RecordsPart(actions::newest);
         records.setOnRecord(actions.records()::show);
         microscope =
@@ -124,6 +92,7 @@ public final class InspectorPanel extends VBox {
             VBox.setMargin(part, new Insets(PART_GAP, 0, 0, 0));
         }
         model.inspectionProperty().subscribe(this::show);
+        model.selectionProperty().subscribe(_ -> scroll.setVvalue(0));
     }
 
     /// Later, because records may arrive during a drawing.
@@ -135,20 +104,18 @@ public final class InspectorPanel extends VBox {
         microscope.setTheme(theme);
     }
 
-    /// Shows the actions for the selected item beside it on the stage, for a hidden inspector.
-    ///
-    /// @param place within `stage`
-    public void offerActions(Node stage, Bounds place) {
-        ActionButtons offered = new ActionButtons(model, actions, forms, "offered");
-        offered.show(title.getText());
-        forms.offer(title.getText(), offered, stage, place);
+    /// Scrolls to the settings.
+    public void showSettings() {
+        applyCss();
+        layout();
+        PanelParts.reveal(scroll, (Region) scroll.getContent(), settings);
     }
 
     private void show(Inspection inspection) {
         kind.setAccessibleText(inspection.kind());
         title.setText(inspection.title());
         details.show(inspection.details());
-        buttons.show(title.getText());
+        buttons.show(model.selectionProperty().get());
         PartitionView partition = inspection.partition();
         showMicroscope(partition);
         records.show(partition);

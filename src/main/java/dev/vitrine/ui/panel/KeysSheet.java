@@ -36,6 +36,7 @@ public final class KeysSheet extends VBox {
 
     private static final List<Row> ROWS =
             List.of(
+                    new Row("E", english("open the menu of the selected item")),
                     new Row("K", english("kill the selected broker or client")),
                     new Row(english("Shift K"), english("cut its power: unflushed data is lost")),
                     new Row("S", english("stop it cleanly")),

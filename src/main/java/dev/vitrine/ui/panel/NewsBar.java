@@ -4,7 +4,6 @@ import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.ui.common.ScaledRoot;
-import dev.vitrine.ui.model.StartingPoint;
 import dev.vitrine.ui.theme.LiveText;
 import dev.vitrine.ui.theme.Styles;
 
@@ -50,13 +49,14 @@ public final class NewsBar extends BorderPane {
 
         void startLesson();
 
-        void newCluster(StartingPoint start);
+        /// Runs what the main button offers.
+        void act(Node button);
     }
 
     /// @param time says that the past is shown; empty for the present
     /// @param more the second line
     /// @param lesson the title of the lesson on it; empty for none
-    /// @param others the other starting points to offer
+    /// @param action the text of the main button; empty for none
     public record State(
             String time,
             String text,
@@ -64,7 +64,7 @@ public final class NewsBar extends BorderPane {
             boolean canReplay,
             boolean hasCause,
             String lesson,
-            List<StartingPoint> others) {}
+            String action) {}
 
     private final Actions actions;
     private final Label time = PanelParts.label("", "v-news-time", Styles.STRONG);
@@ -80,6 +80,7 @@ public final class NewsBar extends BorderPane {
             button("news-why", english("Why?"), english("Show all that led to it"));
     private final Button lesson = PanelParts.button("");
     private final Button findings = PanelParts.button("");
+    private final Button action = PanelParts.button("");
     private final HBox buttons = new HBox(6);
     private @Nullable State shown;
 
@@ -91,6 +92,9 @@ public final class NewsBar extends BorderPane {
         more.setId("news-more");
         time.setId("news-time");
         lesson.setId("news-lesson");
+        action.setId("news-action");
+        action.getStyleClass().add("v-primary");
+        action.setOnAction(_ -> actions.act(action));
         findings.setId("news-findings");
         findings.setOnAction(event -> actions.showFindings());
         LiveText.setTip(findings, english("Show all problems and remarks"));
@@ -155,32 +159,29 @@ public final class NewsBar extends BorderPane {
         more.setText(now.more());
         PanelParts.show(more, !now.more().isEmpty());
         whole.setText((now.text() + "\n" + now.more()).strip());
-        again.setDisable(!now.canReplay());
+        action.setText(now.action());
         lesson.setText(say("Open the lesson"));
         lesson.setTooltip(new Tooltip(now.lesson()));
         List<Node> wanted = new ArrayList<>(List.of(findings));
-        if (now.hasCause()) {
-            wanted.addAll(List.of(again, why));
+        if (now.canReplay()) {
+            wanted.add(again);
         }
-        if (!now.lesson().isEmpty()) {
+        if (now.hasCause()) {
+            wanted.add(why);
+        }
+        // The bar has room for four buttons.
+        if (!now.lesson().isEmpty()
+                && (now.action().isEmpty()
+                        || (!now.canReplay() && getWidth() >= ScaledRoot.WIDE_FROM))) {
             wanted.add(lesson);
         }
-        if (!now.others().isEmpty() && getWidth() >= ONE_LINE_FROM) {
-            wanted.add(PanelParts.label(say("Or start with:"), "v-news-more"));
+        if (!now.action().isEmpty()) {
+            wanted.add(action);
         }
-        now.others().forEach(start -> wanted.add(offer(start)));
         // A button that stays keeps the focus.
         buttons.getChildren().retainAll(wanted);
         wanted.stream()
                 .filter(each -> each.getParent() == null)
                 .forEach(each -> buttons.getChildren().add(wanted.indexOf(each), each));
-    }
-
-    private Button offer(StartingPoint start) {
-        Button button = PanelParts.button(start.title());
-        button.setId("news-start-" + start.id());
-        button.setTooltip(new Tooltip(say("Start a new cluster. %s", start.about())));
-        button.setOnAction(event -> actions.newCluster(start));
-        return button;
     }
 }

@@ -15,7 +15,6 @@ import java.util.Locale;
 
 /// Controls that several panels use. The setters are for FXML: `PanelParts.icon="CLOSE"`.
 public final class PanelParts {
-    private static final double CUT_BELOW = 720;
 
     private PanelParts() {}
 
@@ -111,16 +110,5 @@ public final class PanelParts {
         Region gap = new Region();
         HBox.setHgrow(gap, Priority.ALWAYS);
         return gap;
-    }
-
-    /// A part keeps its whole width, unless its bar is so narrow that the words must be cut.
-    static void shrinkWhenNarrow(Region part, Region bar) {
-        part.minWidthProperty()
-                .bind(
-                        bar.widthProperty()
-                                .map(width ->
-                                        width.doubleValue() > 0 && width.doubleValue() < CUT_BELOW
-                                                ? Region.USE_COMPUTED_SIZE
-                                                : Region.USE_PREF_SIZE));
     }
 }

@@ -24,13 +24,8 @@ final class Popover {
         this.over = over;
     }
 
-    void show(Node button, Region content) {
-        show(button, button.getLayoutBounds(), content);
-    }
-
-    /// @param place the content is shown above or below it, within `from`
-    void show(Node from, Bounds place, Region content) {
-        Bounds at = over.sceneToLocal(from.localToScene(place));
+    void show(Node from, Region content) {
+        Bounds at = over.sceneToLocal(from.localToScene(from.getLayoutBounds()));
         // A button inside the open popover disappears with it.
         Node back = isIn(from, shown) ? cameFrom : from;
         hide();
@@ -57,6 +52,12 @@ final class Popover {
                 above
                         ? new Insets(0, 0, over.getHeight() - at.getMinY() + GAP, x)
                         : new Insets(at.getMaxY() + GAP, 0, 0, x));
+        // A form that is too tall for that side covers its button.
+        if (content.prefHeight(content.prefWidth(-1)) + GAP
+                > (above ? at.getMinY() : over.getHeight() - at.getMaxY())) {
+            veil.setAlignment(Pos.CENTER_LEFT);
+            StackPane.setMargin(content, new Insets(0, 0, 0, x));
+        }
         shown = veil;
         cameFrom = back;
     }

@@ -1,34 +1,25 @@
 package dev.vitrine.ui.panel;
 
-import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.ui.panel.TimeBar.Run;
 
-import javafx.scene.control.MenuButton;
+import javafx.scene.control.Menu;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.RadioMenuItem;
 import javafx.scene.control.SeparatorMenuItem;
-import javafx.scene.control.Tooltip;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntConsumer;
 
 /// The menu for runs: switch to another one, save or export the shown one.
-public final class RunMenu extends MenuButton {
-    private static final String MEANS = english("Switch, save or open a run");
-    private static final String IS_FULL =
-            english("This run has reached its size limit. New events are not recorded.");
-
-    private final Tooltip tip = new Tooltip(say(MEANS));
-
+public final class RunMenu extends Menu {
     /// The runs and the separator below them.
     private final List<MenuItem> choices = new ArrayList<>();
 
     public RunMenu() {
         super(say("Run"));
-        setTooltip(tip);
     }
 
     /// @param full whether the shown run is no longer recorded
@@ -55,6 +46,15 @@ public final class RunMenu extends MenuButton {
             getItems().addAll(0, choices);
         }
         setText(full ? say("%s, full", name) : name);
-        tip.setText(say(full ? IS_FULL : MEANS));
+        if (full) {
+            MenuItem note =
+                    new MenuItem(
+                            say(
+                                    "This run has reached its size limit. New events are not"
+                                            + " recorded."));
+            note.setDisable(true);
+            choices.add(note);
+            getItems().add(note);
+        }
     }
 }

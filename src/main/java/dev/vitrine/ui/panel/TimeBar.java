@@ -14,6 +14,7 @@ import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
+import javafx.scene.control.Menu;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.Slider;
@@ -27,13 +28,12 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Consumer;
 
 /// The time bar: pause, step, speed, and the shown moment of the run.
 ///
 /// ```text
-/// now    pause  step  run until  speed  links       ────────────────●  00:43 14:32:09  LIVE   run
-/// then   play   live   fork               00:41.8 14:32:07  ───────●─────────  00:43.0  PAST   run
+/// now    pause  speed  step   ────────────────●  00:43    14:32:09  LIVE
+/// then   play   live   fork   ───────●─────────  00:41.8  14:32:07  PAST
 /// ```
 ///
 /// It also shows the time of day, to compare with a client's log.
@@ -42,8 +42,8 @@ import java.util.function.Consumer;
 /// slider does not move.
 @SuppressWarnings("NullAway.Init")
 public final class TimeBar extends HBox {
-    /// A narrower bar has no room for *Undo*. Its key still works.
-    private static final double UNDO_FROM = 900;
+    /// A narrower bar has no room for the time of day and the state.
+    private static final double WHOLE_FROM = 660;
 
     /// The speeds that can be chosen, as real seconds per second of the cluster.
     private static final List<Integer> SLOWDOWNS = List.of(1, 2, 5, 10, 20, 50, 100, 1_000);
@@ -55,8 +55,6 @@ public final class TimeBar extends HBox {
     public interface Actions {
         /// Pauses or resumes the cluster. In the past it plays the recording, or stops that.
         void togglePause();
-
-        void undo();
 
         void step();
 
@@ -118,14 +116,12 @@ public final class TimeBar extends HBox {
             List<RunSlider.Mark> news,
             long dateMs) {}
 
-    @FXML private Region controls;
     @FXML private HBox ofNow;
     @FXML private Button pause;
     @FXML private Button step;
-    @FXML private MenuButton goals;
+    @FXML private Menu goals;
     @FXML private MenuButton pace;
-    @FXML private Button links;
-    @FXML private Button undo;
+
     @FXML private HBox ofThen;
     @FXML private Button play;
     @FXML private Button live;
@@ -142,11 +138,6 @@ public final class TimeBar extends HBox {
     @FXML private MenuItem share;
 
     /// The shown moment, and its time of day.
-    @FXML private Text then;
-
-    @FXML private Text thenDate;
-
-    /// The length of the run, and the current time of day.
     @FXML private Text clock;
 
     @FXML private Text date;
@@ -176,7 +167,7 @@ public final class TimeBar extends HBox {
         slider = moments.slider();
         pause.setOnAction(event -> actions.togglePause());
         play.setOnAction(event -> actions.togglePause());
-        undo.setOnAction(event -> actions.undo());
+
         DoubleClicks.countBoth(step);
         step.setOnAction(event -> actions.step());
         live.setOnAction(event -> actions.goLive());
@@ -184,26 +175,21 @@ public final class TimeBar extends HBox {
         save.setOnAction(event -> actions.save());
         open.setOnAction(event -> actions.open());
         events.setOnAction(event -> actions.exportEvents());
-        for (Text each : List.of(date, thenDate)) {
-            Region place = (Region) each.getParent();
-            each.visibleProperty()
-                    .bind(place.widthProperty().greaterThanOrEqualTo(place.maxWidthProperty()));
-        }
-        PanelParts.shrinkWhenNarrow(controls, this);
         widthProperty()
-                .subscribe(width ->
-                        PanelParts.show(
-                                undo,
-                                width.doubleValue() == 0 || width.doubleValue() >= UNDO_FROM));
+                .map(width -> width.doubleValue() >= WHOLE_FROM)
+                .subscribe(isWide -> {
+                    PanelParts.show(date.getParent(), isWide);
+                    PanelParts.show(state, isWide);
+                });
         goals();
         pace();
         slider();
         showPlaying(false);
     }
 
-    /// @param form opens beside the given button
-    public void onLinks(Consumer<Node> form) {
-        links.setOnAction(event -> form.accept(links));
+    /// What can be done with the whole run.
+    public List<MenuItem> runItems() {
+        return List.of(saveActions, sides, run);
     }
 
     /// @param form lets the user choose a span to export as pictures
@@ -215,9 +201,9 @@ public final class TimeBar extends HBox {
         share.setOnAction(event -> form.run());
     }
 
-    /// @param form asks how two clusters differ, beside the given button
-    public void onSides(Consumer<Node> form) {
-        sides.setOnAction(event -> form.accept(run));
+    /// @param form asks how two clusters differ
+    public void onSides(Runnable form) {
+        sides.setOnAction(event -> form.run());
     }
 
     /// @param save saves the user's actions as a lesson
@@ -284,6 +270,7 @@ public final class TimeBar extends HBox {
             item.setOnAction(event -> actions.slowDownTo(slowdown));
             pace.getItems().add(item);
         }
+        pace.getItems().add(goals);
     }
 
     private static String speed(int slowdown) {
@@ -314,7 +301,7 @@ public final class TimeBar extends HBox {
         if (now.playing() != shown.playing()) {
             showPlaying(now.playing());
         }
-        step.setDisable(!now.paused());
+        step.setVisible(now.paused());
         ofNow.setVisible(!now.past());
         ofThen.setVisible(now.past());
         PanelParts.show(live, !now.over());
@@ -326,14 +313,15 @@ public final class TimeBar extends HBox {
             state.setText(say(words));
             state.getStyleClass().setAll("label", "v-time-" + words.toLowerCase(Locale.ROOT));
         }
-        if (now.past()) {
-            write(then, NumberFormats.minutes(now.shownMs() - now.firstMs(), 1));
-        }
         boolean exactly = now.past() || now.paused();
-        write(clock, NumberFormats.minutes(now.lastMs() - now.firstMs(), exactly ? 1 : 0));
+        write(
+                clock,
+                NumberFormats.minutes(
+                        (now.past() ? now.shownMs() : now.lastMs()) - now.firstMs(),
+                        exactly ? 1 : 0));
         String day = now.dateMs() < 0 ? "" : dates.format(Instant.ofEpochMilli(now.dateMs()));
-        write(date, now.past() ? "" : day);
-        write(thenDate, now.past() ? day : "");
+        write(date, day);
+
         if (!now.runs().equals(shown.runs()) || now.full() != shown.full()) {
             run.show(now.runs(), now.full(), actions::look);
         }
@@ -368,12 +356,7 @@ public final class TimeBar extends HBox {
         pause.setGraphic((paused ? PanelIcon.PLAY : PanelIcon.PAUSE).node());
         pause.setAccessibleText(words);
         pause.setTooltip(new Tooltip(say("%s (Space)", words)));
-        step.setTooltip(
-                new Tooltip(
-                        say(
-                                paused
-                                        ? "Do one step (.)"
-                                        : "You can only step while time is paused")));
+        step.setTooltip(new Tooltip(say("Do one step (.)")));
     }
 
     private void showPlaying(boolean isPlaying) {

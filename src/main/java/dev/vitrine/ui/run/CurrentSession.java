@@ -13,6 +13,8 @@ import dev.vitrine.ui.view.ledger.LedgerPort;
 import dev.vitrine.ui.view.logs.LogPort;
 import dev.vitrine.workload.ReceivedRecord;
 
+import javafx.beans.property.ReadOnlyStringProperty;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
@@ -85,9 +87,9 @@ public final class CurrentSession {
     }
 
     /// Runs a command that can be undone, and shows a failure.
-    public void command(Consumer<Session> action, Undo.Step back) {
+    public void command(String name, Consumer<Session> action, Undo.Step back) {
         Futures.whenDone(
-                attempt(action, back),
+                attempt(name, action, back),
                 (on, failure) -> {
                     if (failure != null) {
                         notifications.error(String.valueOf(failure.getMessage()));
@@ -98,9 +100,10 @@ public final class CurrentSession {
     /// Runs a command that can be undone.
     ///
     /// @return as [#attempt(Consumer)]
-    public CompletableFuture<Session> attempt(Consumer<Session> action, Undo.Step back) {
+    public CompletableFuture<Session> attempt(
+            String name, Consumer<Session> action, Undo.Step back) {
         CompletableFuture<Session> done = attempt(action);
-        undo.push(done, back);
+        undo.push(name, done, back);
         return done;
     }
 
@@ -120,6 +123,11 @@ public final class CurrentSession {
 
     public void showError(String sentence) {
         notifications.error(sentence);
+    }
+
+    /// The name of the action that [#undo] takes back; empty for none.
+    public ReadOnlyStringProperty undoNameProperty() {
+        return undo.nameProperty();
     }
 
     /// Undoes the last action.

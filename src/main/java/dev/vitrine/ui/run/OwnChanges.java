@@ -1,6 +1,7 @@
 package dev.vitrine.ui.run;
 
 import dev.vitrine.lesson.Action;
+import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.run.action.ActionLog;
 
 /// Whether the user has changed a cluster while all panels were shown. What a student does in the
@@ -23,6 +24,24 @@ public final class OwnChanges {
         hadChanged = exist();
         before = count();
         isExploring = now;
+    }
+
+    /// The console and the user's programs do not appear in the log of actions.
+    ///
+    /// @return whether it has found the first change
+    public boolean observe(Snapshot now) {
+        if (hadChanged) {
+            return false;
+        }
+        hadChanged =
+                now.topics().stream().anyMatch(Snapshot.TopicView::isFedFromOutside)
+                        || (isExploring
+                                && now.clients().stream()
+                                        .anyMatch(each ->
+                                                !each.inApp()
+                                                        && (each.administers()
+                                                                || !each.group().isEmpty())));
+        return hadChanged;
     }
 
     public boolean exist() {

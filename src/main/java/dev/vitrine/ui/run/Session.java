@@ -1,5 +1,6 @@
 package dev.vitrine.ui.run;
 
+import java.util.function.UnaryOperator;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.fault.Fault;
@@ -8,6 +9,7 @@ import dev.vitrine.lesson.Control;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.live.Cluster;
+import dev.vitrine.live.ClusterConfig;
 import dev.vitrine.live.ClusterException;
 import dev.vitrine.live.EventHub;
 import dev.vitrine.live.PortInUseException;
@@ -17,12 +19,13 @@ import dev.vitrine.player.RightSide;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.run.ClusterSetup;
 import dev.vitrine.run.LiveRun;
+import dev.vitrine.run.saved.ClusterPlan;
+import dev.vitrine.run.saved.KeptCluster;
 import dev.vitrine.ui.model.Forms;
 import dev.vitrine.workload.Administrator;
 import dev.vitrine.workload.Auditor;
 import dev.vitrine.workload.ConsumerPlan;
 import dev.vitrine.workload.LessonProducer;
-import dev.vitrine.workload.ProducerPlan;
 import dev.vitrine.workload.Workload;
 import dev.vitrine.workload.WorkloadException;
 import dev.vitrine.workload.ledger.Ledger;
@@ -60,6 +63,9 @@ public final class Session implements AutoCloseable {
     private boolean hasOtherPorts;
     private @Nullable SessionThread thread;
     private volatile boolean replaying;
+    private volatile @Nullable ClusterPlan plan;
+    private @Nullable KeptCluster kept;
+    private volatile Consumer<String> notStored = _ -> {};
 
     private Session(LiveRun run, @Nullable Player player) {
         this.run = run;
@@ -106,6 +112,64 @@ public final class Session implements AutoCloseable {
         return onFreePorts(
                 setup.forWindow(),
                 free -> new Session(LiveRun.start(free.config(timings, data), timings, hub), null));
+    }
+
+    /// Starts a cluster of free play in a folder that Vitrine keeps. The session closes that
+    /// folder.
+    ///
+    /// @param ports as for a lesson
+    public static Session open(
+            ClusterConfig config,
+            TimingPreset timings,
+            ClusterSetup ports,
+            KeptCluster kept,
+            EventHub hub) {
+        Session started =
+                onFreePorts(
+                        ports,
+                        free ->
+                                new Session(
+                                        LiveRun.start(
+                                                free.putPortsInto(config).withDataDir(kept.data()),
+                                                timings,
+                                                hub),
+                                        null));
+        started.cluster.limitDisk();
+        started.kept = kept;
+        return started;
+    }
+
+    /// Empty if Vitrine does not keep this cluster.
+    public Optional<KeptCluster> kept() {
+        return Optional.ofNullable(kept);
+    }
+
+    /// Empty outside free play.
+    public Optional<ClusterPlan> plan() {
+        return Optional.ofNullable(plan);
+    }
+
+    /// From now on [#plan] follows the actions. A kept cluster stores each change.
+    ///
+    /// @param notStored gets a sentence on any thread
+    public void follow(ClusterPlan first, Consumer<String> notStored) {
+        plan = first;
+        this.notStored = notStored;
+        run.executor()
+                .actionLog()
+                .setListener(done -> changePlan(now -> now.after(done.action(), !done.scripted())));
+    }
+
+    /// Only after [#follow].
+    public synchronized void changePlan(UnaryOperator<ClusterPlan> change) {
+        ClusterPlan next = change.apply(plan().orElseThrow());
+        boolean isNew = !next.equals(plan);
+        plan = next;
+        try {
+            kept().filter(_ -> isNew).ifPresent(folder -> folder.store(next));
+        } catch (ClusterException e) {
+            notStored.accept(sentence(String.valueOf(e.getMessage())));
+        }
     }
 
     /// If the cluster does not start, tries ports of the system's choice, and no second listener.
@@ -275,29 +339,8 @@ public final class Session implements AutoCloseable {
         perform(new Action.CreateTopic(topic.plan()));
     }
 
-    /// First stops the clients of this process that use the topic, because they would create it
-    /// again.
     public void deleteTopic(String topic) {
-        for (String client : workload.clients()) {
-            ProducerPlan producer = workload.producerPlan(client);
-            ConsumerPlan consumer = workload.consumerPlan(client);
-            if ((producer != null && producer.topic().equals(topic))
-                    || (consumer != null
-                            && (consumer.topics().contains(topic)
-                                    || consumer.output().topic().equals(topic)))) {
-                perform(new Action.StopClient(client));
-            }
-        }
-        perform(new Action.DeleteTopic(topic));
-    }
-
-    /// The action that starts a client as it runs now; empty if it does not run.
-    public Optional<Action> startOf(String client) {
-        return Optional.ofNullable(workload.producerPlan(client))
-                .<Action>map(Action.StartProducer::new)
-                .or(() ->
-                        Optional.ofNullable(workload.lastConsumerPlan(client))
-                                .map(Action.StartConsumer::new));
+        run.executor().executeAll(run.deletionOf(topic));
     }
 
     public void start(Forms.Producer wanted) {
@@ -384,7 +427,11 @@ public final class Session implements AutoCloseable {
             begun.close();
         }
         if (player == null) {
+            if (kept != null && !kept.isWanted()) {
+                cluster.discard();
+            }
             run.close();
+            kept().ifPresent(KeptCluster::close);
         } else {
             player.close();
         }

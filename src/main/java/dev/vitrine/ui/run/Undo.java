@@ -2,6 +2,9 @@ package dev.vitrine.ui.run;
 
 import dev.vitrine.ui.model.Futures;
 
+import javafx.beans.property.ReadOnlyStringProperty;
+import javafx.beans.property.ReadOnlyStringWrapper;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayDeque;
@@ -27,16 +30,27 @@ public final class Undo {
         }
     }
 
-    private record Entry(Step back, CompletableFuture<Session> done) {}
+    private record Entry(String name, Step back, CompletableFuture<Session> done) {}
 
     private final Deque<Entry> entries = new ArrayDeque<>();
+    private final ReadOnlyStringWrapper newestName = new ReadOnlyStringWrapper("");
+
+    /// The name of the newest action; empty if there is none.
+    ReadOnlyStringProperty nameProperty() {
+        return newestName.getReadOnlyProperty();
+    }
+
+    private void changed() {
+        newestName.set(entries.isEmpty() ? "" : entries.getFirst().name);
+    }
 
     /// Adds an action that can be undone. A failed one is removed.
     ///
     /// @param done completes with the session when the action has taken effect
-    void push(CompletableFuture<Session> done, Step back) {
-        Entry entry = new Entry(back, done);
+    void push(String name, CompletableFuture<Session> done, Step back) {
+        Entry entry = new Entry(name, back, done);
         entries.push(entry);
+        changed();
         if (entries.size() > STEPS_MAX) {
             entries.removeLast();
         }
@@ -45,6 +59,7 @@ public final class Undo {
                 (_, failure) -> {
                     if (failure != null) {
                         entries.remove(entry);
+                        changed();
                     }
                 });
     }
@@ -55,6 +70,7 @@ public final class Undo {
     /// @return false when there is none
     boolean take(BiConsumer<Session, Step> then) {
         Entry newest = entries.poll();
+        changed();
         if (newest == null) {
             return false;
         }
@@ -64,5 +80,6 @@ public final class Undo {
 
     void forget() {
         entries.clear();
+        changed();
     }
 }

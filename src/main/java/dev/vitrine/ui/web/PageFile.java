@@ -1,13 +1,12 @@
 package dev.vitrine.ui.web;
 
-import dev.vitrine.live.files.RetriedFiles;
+import dev.vitrine.live.files.WholeFile;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.util.UUID;
 
 /// Writes the file of a page.
 public final class PageFile {
@@ -30,15 +29,6 @@ public final class PageFile {
             Files.write(to, bytes);
             return;
         }
-        // A full disk must not destroy the earlier page.
-        Path unfinished = to.resolveSibling(UUID.randomUUID() + ".tmp");
-        try {
-            Files.write(unfinished, bytes);
-            RetriedFiles.move(unfinished, to);
-        } finally {
-            if (Files.exists(unfinished)) {
-                RetriedFiles.delete(unfinished);
-            }
-        }
+        WholeFile.write(to, out -> out.write(bytes));
     }
 }

@@ -268,7 +268,8 @@ class ConsumerSignsTest {
                         "ann",
                         new Reason.ClientFailed("ProcessingException", "")));
         assertThat(texts(Sign.FAILURE))
-                .containsExactlyInAnyOrder("failed here", "could not process a record");
+                .containsExactlyInAnyOrder(
+                        "failed on the value “???”", "could not process a record");
 
         script.pass(100);
         script.consumer("ben", "orders", "kitchen");

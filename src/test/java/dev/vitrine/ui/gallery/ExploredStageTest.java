@@ -116,12 +116,8 @@ class ExploredStageTest {
     @Test
     void aRowOpensIntoThePictureOfItsPartitionAndClosesAgain() {
         orders(3);
-        assertThat(
-                        stage.pressed(
-                                Objects.requireNonNull(
-                                        draw(1_334, 630, null).element("row-orders-1"))))
-                .isTrue();
-        Drawing opened = draw(1_334, 630, null);
+        stage.open(new TopicPartition("orders", 1));
+Drawing opened = draw(1_334, 630, null);
         assertThat(replicas(opened))
                 .containsExactly("replica-orders-1@1", "replica-orders-1@2", "replica-orders-1@3");
         assertThat(LayoutFaults.of(opened, 1_334, 630, 1)).isEmpty();

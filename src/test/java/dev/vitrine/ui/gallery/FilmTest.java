@@ -42,6 +42,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
 
 import javax.imageio.ImageIO;
 import javax.imageio.ImageReader;
@@ -111,19 +112,18 @@ final class FilmTest {
                         progress));
     }
 
-    /// A moment as the window's own code draws it.
-    private BufferedImage picture(long ms, Theme theme) {
-        return Fx.on(() ->
-                Picture.pixels(
-                        Picture.of(
-                                new DatedStage(run.firstMs(), null),
-                                run.at(run.momentAt(ms)),
-                                ms,
-                                null,
-                                theme,
-                                WIDTH,
-                                HEIGHT,
-                                1)));
+    /// The frames as the window's own code draws them. Records travel, so each follows from those
+    /// before it.
+    private List<BufferedImage> frames(FilmPlan plan, Theme theme) {
+        return Fx.on(() -> {
+            OffscreenRenderer renderer =
+                    new OffscreenRenderer(
+                            new DatedStage(run.firstMs(), null), null, theme, WIDTH, HEIGHT, 1);
+            return IntStream.range(0, (int) plan.pictures())
+                    .mapToObj(plan::atMs)
+                    .map(ms -> Picture.pixels(renderer.frame(run.at(run.momentAt(ms)), ms)))
+                    .toList();
+        });
     }
 
     @ParameterizedTest
@@ -138,8 +138,9 @@ final class FilmTest {
         assertThat(gif.pictures()).hasSize(11);
         assertThat(gif.delays()).hasSize(11).containsOnly(100 / PER_SECOND);
         assertThat(gif.isEndless()).isTrue();
+        List<BufferedImage> frames = frames(plan, theme);
         for (int i = 0; i < 11; i++) {
-            BufferedImage then = picture(plan.atMs(i), theme);
+            BufferedImage then = frames.get(i);
             assertThat(shareOff(then, gif.pictures().get(i)))
                     .as("picture %d", i)
                     .isLessThan(SHARE_OFF_MAX);
@@ -151,8 +152,9 @@ final class FilmTest {
         FilmPlan plan = plan(FilmKind.PNG);
         assertThat(filming(plan, Theme.DARK, _ -> {}).into(folder.resolve("run.png")))
                 .isEqualTo(11);
+        List<BufferedImage> frames = frames(plan, Theme.DARK);
         for (int i = 0; i < 11; i++) {
-            BufferedImage then = picture(plan.atMs(i), Theme.DARK);
+            BufferedImage then = frames.get(i);
             Path file = folder.resolve("run-%03d.png".formatted(i + 1));
             assertThat(ImageIO.read(file.toFile()).getRGB(0, 0, WIDTH, HEIGHT, null, 0, WIDTH))
                     .as(file.toString())

@@ -213,10 +213,9 @@ class GridSignsTest extends GridLesson {
         stage.setNarrow(true);
         stage.setOnPress(_ -> false);
         Exhibit exhibit = Exhibit.of(() -> stage, "", "", script, null, width, height);
-        stage.pressed(
-                Objects.requireNonNull(
-                        Canned.draw(stage, exhibit, width, height).element("row-bills-0")));
-        Drawing drawing = Canned.draw(stage, exhibit, width, height);
+        stage.open(new TopicPartition("bills", 0));
+
+Drawing drawing = Canned.draw(stage, exhibit, width, height);
 
         assertThat(new StageMeasure(drawing).faults()).isEmpty();
         assertThat(

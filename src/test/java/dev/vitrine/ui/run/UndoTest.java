@@ -15,7 +15,7 @@ final class UndoTest {
 
     private CompletableFuture<Session> push(String text) {
         CompletableFuture<Session> done = new CompletableFuture<>();
-        undo.push(done, new Undo.Step(text, _ -> {}));
+        undo.push(text, done, new Undo.Step(text, _ -> {}));
         return done;
     }
 

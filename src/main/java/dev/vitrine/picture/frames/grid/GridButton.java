@@ -6,10 +6,14 @@ import dev.vitrine.picture.shapes.DrawnElement;
 /// What a click in the grid asks for.
 public sealed interface GridButton extends DrawnElement.Value {
 
-    /// The picture of one partition.
-    record Open(TopicPartition id) implements GridButton {}
+    /// Scrolls a log.
+    ///
+    /// @param first the first offset in view; [#NEWEST] to follow the end
+    record ScrollLog(TopicPartition id, long first, boolean isBack) implements GridButton {
+        public static final long NEWEST = -1;
+    }
 
-    /// Back from there to the grid.
+    /// Back from the picture of one partition to the grid.
     record Close() implements GridButton {}
 
     /// @param rows below zero for upwards

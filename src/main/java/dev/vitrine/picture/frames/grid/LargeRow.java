@@ -107,6 +107,10 @@ record LargeRow(double replicas, double cell, LogLines lines) {
         return sizes.get(OF_WIDE_CELLS.indexOf(Part.SECOND_LINE) + 1).height();
     }
 
+    static double withSpare(List<LargeRow> sizes) {
+        return sizes.get(OF_WIDE_CELLS.indexOf(Part.SPARE) + 1).height();
+    }
+
     double height() {
         return replicas + WORDS + cell + lines.below() + LANES;
     }

@@ -237,9 +237,21 @@ final class ReplicaCells {
                 && isNamed
                 && window.from() > log.logStartOffset()) {
             moreRecords(cells.x() - 2, cells.centreY(), -1);
+            scrollButton(
+                    log,
+                    cells,
+                    Math.max(log.logStartOffset(), window.from() - window.columns() + 1),
+                    true);
         }
         if (window.to() < log.logEndOffset()) {
             moreRecords(cells.right() + 2, cells.centreY(), 1);
+            scrollButton(
+                    log,
+                    cells,
+                    window.to() + window.columns() > partition.logEnd()
+                            ? GridButton.ScrollLog.NEWEST
+                            : window.to() - 1,
+                    false);
         }
         if (seemsEmpty) {
             noRecords(node, cells);
@@ -355,6 +367,27 @@ final class ReplicaCells {
                         2,
                         Tint.of(Ink.MUTED),
                         Shape.Dash.SOLID));
+    }
+
+    private void scrollButton(ReplicaView log, Box cells, long first, boolean isBack) {
+        if (model.scene().isExplored()) {
+            String words = say(isBack ? "Show older records" : "Show newer records");
+            Box box =
+                    new Box(
+                            isBack ? cells.x() - 2 * AIR : cells.right() - AIR,
+                            cells.y(),
+                            3 * AIR,
+                            cells.height());
+            drawing.add(
+                    new DrawnElement(
+                                    (isBack ? "older-" : "newer-") + log.id() + "@" + log.node(),
+                                    DrawnElement.Role.READING,
+                                    words,
+                                    "",
+                                    words,
+                                    box)
+                            .with(new GridButton.ScrollLog(log.id(), first, isBack)));
+        }
     }
 
     /// An empty place means no replica, so a replica without visible records has an outline.

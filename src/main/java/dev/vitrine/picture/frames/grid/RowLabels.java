@@ -155,13 +155,13 @@ record RowLabels(Grid grid) {
         if (grid.model().scene().isExplored()) {
             drawing.add(
                     new DrawnElement(
-                                    "row-" + id,
-                                    DrawnElement.Role.BUTTON,
-                                    id.toString(),
-                                    "",
-                                    say("Open %s: its replicas, one below the other", id),
-                                    new Box(cells.x(), box.y(), cells.width(), box.height()))
-                            .with(new GridButton.Open(id)));
+                            "row-" + id,
+                            DrawnElement.Role.PARTITION,
+                            id.toString(),
+                            "",
+                            say("Partition %s", id),
+                            new Box(cells.x(), box.y(), cells.width(), box.height()),
+                            new Subject.OfPartition(id.topic(), id.partition())));
         }
     }
 

@@ -28,6 +28,12 @@ record RowSizes(Set<TopicPartition> large, LargeRow parts, double largePitch, do
             return Math.floor((height - (rows - large) * thin) / Math.max(1, large));
         }
 
+        /// A single large row gets its spare line, unless only that would make the grid scroll.
+        private double alone(double free, double good) {
+            double roomy = LargeRow.withSpare(sizes);
+            return free < good && roomy < height / 2 ? roomy : Math.clamp(free, good, roomy);
+        }
+
         boolean fits(int large) {
             return pitch(large, THIN_MIN) >= (large == 0 ? 0 : sizes.getFirst().height());
         }
@@ -50,7 +56,7 @@ record RowSizes(Set<TopicPartition> large, LargeRow parts, double largePitch, do
                                             Math.max(
                                                     sizes.getFirst().height(),
                                                     pitch(count, THIN_MIN)))
-                                    : good,
+                                    : alone(pitch(count, THIN_MIN), good),
                             sizes.getLast().height() + PADDING);
             LargeRow parts =
                     sizes.reversed().stream()

@@ -118,7 +118,12 @@ public final class RowWindows {
         if (meant != null && meant.size() > columns) {
             columns = (int) Math.min(meant.size(), most);
         }
-        long from = Math.max(start(partition), reach(partition, columns / 2) - columns);
+        long from =
+                Math.max(
+                        start(partition),
+                        Math.min(
+                                scene.scrolledTo(partition.id()),
+                                reach(partition, columns / 2) - columns));
         return new OffsetWindow(
                 cells.x(),
                 isSmall ? square : Math.floor(width / columns),

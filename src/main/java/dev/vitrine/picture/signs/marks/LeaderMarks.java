@@ -25,11 +25,13 @@ import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.Range;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.projection.snapshot.Subject;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -69,9 +71,15 @@ record LeaderMarks(StageScene scene, RecordContents contents, LogSlot lines) {
                             new BatchBytes(lines, Ink.hueText(scene.hue(id)))
                                     .draw(lines.below(0), cells));
         }
-        for (int i = 0; i < plain.size(); i++) {
-            add(lines.below(i), ProgressRule.of(scene, contents, plain.get(i), log.row(), cells));
-        }
+        // The groups that a text names choose their places first.
+        plain.stream()
+                .sorted(
+                        Comparator.comparing(
+                                group -> !scene.names(new Subject.OfGroup(group.name()))))
+                .forEach(group ->
+                        add(
+                                lines.below(plain.indexOf(group)),
+                                ProgressRule.of(scene, contents, group, log.row(), cells)));
         List<Box> free = new ArrayList<>(lines.all(false));
         Collections.rotate(free, shown.isEmpty() ? 0 : 1);
         placer.add(scene.names(Sign.SIZE_LIMIT), () -> new SizeRuler(lines, scene).draw(free));

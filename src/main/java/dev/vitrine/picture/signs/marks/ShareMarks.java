@@ -19,10 +19,12 @@ import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.shapes.TextStyle;
 import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.picture.signs.Note;
 import dev.vitrine.picture.words.TransactionPart;
 import dev.vitrine.projection.snapshot.ShareSpan;
 import dev.vitrine.projection.snapshot.SharedPartition;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
+import dev.vitrine.projection.snapshot.Snapshot.Range;
 import dev.vitrine.projection.snapshot.Subject;
 
 import java.util.List;
@@ -192,6 +194,20 @@ record ShareMarks(LogSlot lines, StageScene scene, GroupView group) {
             if (hasCount) {
                 describe(Sign.DELIVERIES, state(span).ink(), box, run);
             }
+        } else {
+            Sign sign = state(span).sign();
+            lines.addIfNamed(
+                    scene.note(
+                                    lines.log().row().id(sign.word() + "-" + group.name())
+                                            + "-"
+                                            + run.from(),
+                                    Note.Look.PILL,
+                                    state(span)
+                                            .meaning(sign, lines.replica())
+                                            .at(run.from(), run.to()),
+                                    say(span.message()),
+                                    say(span.word()))
+                            .after(new Range(run.from(), run.to())));
         }
     }
 

@@ -317,6 +317,12 @@ public record ProgressRule(StageScene scene, LogRow row, ReadCells readings) {
                         .count();
         if (from == progress().committed() && explainsLag(options(), replica())) {
             forms.addFirst(
+                    grouped(to)
+                            + " − "
+                            + grouped(from)
+                            + " = "
+                            + say("lag %s", grouped(to - from)));
+            forms.addFirst(
                     say(
                             "end %s − committed %s = lag %s",
                             grouped(to), grouped(from), grouped(to - from)));

@@ -1,0 +1,125 @@
+package dev.vitrine.run.saved;
+
+import dev.vitrine.config.BrokerSettings;
+import dev.vitrine.config.Secrets;
+import dev.vitrine.lesson.Action;
+import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.Lesson.Topology;
+import dev.vitrine.lesson.LessonCluster;
+import dev.vitrine.lesson.TimingPreset;
+import dev.vitrine.live.ClusterConfig;
+import dev.vitrine.workload.Administrator.Owner;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/// What a cluster of free play needs to start again, besides its data folder.
+///
+/// @param brokers those that it began with; the data folder has those of today
+/// @param settings of all brokers, without passwords
+/// @param actions they start and pause Vitrine's clients, and give single brokers their settings
+/// @param isChanged whether the user has acted on it
+public record ClusterPlan(
+        int brokers,
+        int controllers,
+        List<String> racks,
+        Map<String, String> settings,
+        TimingPreset timings,
+        List<Action> actions,
+        boolean isChanged) {
+    public static ClusterPlan of(Topology topology, TimingPreset timings) {
+        Map<String, String> settings = new TreeMap<>(topology.settings());
+        settings.keySet().removeIf(Secrets::isSecret);
+        return new ClusterPlan(
+                topology.brokers(),
+                topology.controllers(),
+                topology.racks(),
+                settings,
+                timings,
+                List.of(),
+                false);
+    }
+
+    /// The cluster, without ports and without a folder.
+    public ClusterConfig config() {
+        return LessonCluster.config(
+                new Topology(
+                        brokers,
+                        controllers,
+                        racks,
+                        settings,
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        new Lesson.Clients(List.of(), List.of())),
+                timings);
+    }
+
+    /// Faults end with the process, so a client that crashed starts again.
+    ///
+    /// @param isOfUser false for an action of a starting point or a replay
+    public ClusterPlan after(Action action, boolean isOfUser) {
+        List<Action> next = new ArrayList<>(actions);
+        Map<String, String> all = new TreeMap<>(settings);
+        switch (action) {
+            case Action.StartProducer _, Action.StartConsumer _ -> {
+                if (isOfUser || next.stream().noneMatch(action::equals)) {
+                    forget(next, action.startedClient());
+                    next.add(action);
+                }
+            }
+            case Action.StopClient(String name) -> forget(next, name);
+            case Action.PauseClient _ when !next.contains(action) -> next.add(action);
+            case Action.ResumeClient(String name) -> next.remove(new Action.PauseClient(name));
+            case Action.RemoveBroker(int id) ->
+                    next.removeIf(each ->
+                            each instanceof Action.Configure old
+                                    && old.owner().equals(new Owner.Broker(id)));
+            case Action.Configure set when set.owner() instanceof Owner.Producer(String name) ->
+                    next.replaceAll(each ->
+                            each instanceof Action.StartProducer(var plan)
+                                            && plan.name().equals(name)
+                                    ? new Action.StartProducer(set.in(plan))
+                                    : each);
+            case Action.Configure set when set.restartsBrokers() -> configure(set, next, all);
+            default -> {}
+        }
+        return new ClusterPlan(
+                brokers,
+                controllers,
+                racks,
+                all,
+                timings,
+                List.copyOf(next),
+                isChanged || (isOfUser && !(action instanceof Action.Time)));
+    }
+
+    private static void forget(List<Action> actions, String client) {
+        actions.removeIf(each ->
+                each.startedClient().equals(client) || each.equals(new Action.PauseClient(client)));
+    }
+
+    private static void configure(
+            Action.Configure set, List<Action> actions, Map<String, String> settings) {
+        // The ports may be others tomorrow.
+        if (set.setting().equals(BrokerSettings.ADVERTISED_LISTENERS.name())) {
+            return;
+        }
+        boolean isOfAll = set.owner() instanceof Owner.AllBrokers;
+        actions.removeIf(each ->
+                each instanceof Action.Configure old
+                        && old.setting().equals(set.setting())
+                        && (isOfAll || old.owner().equals(set.owner())));
+        if (isOfAll) {
+            settings.compute(set.setting(), (_, _) -> set.value());
+        } else if (set.value() != null) {
+            actions.addFirst(set);
+        }
+    }
+
+    public ClusterPlan changed() {
+        return new ClusterPlan(brokers, controllers, racks, settings, timings, actions, true);
+    }
+}

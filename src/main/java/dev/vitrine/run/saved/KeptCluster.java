@@ -1,0 +1,118 @@
+package dev.vitrine.run.saved;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.live.ClusterException;
+import dev.vitrine.live.files.FileErrors;
+import dev.vitrine.live.files.FolderLock;
+import dev.vitrine.live.files.RetriedFiles;
+import dev.vitrine.live.files.WholeFile;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/// The folder of one cluster of free play, while a window has it. It holds the data folder and the
+/// plan.
+public final class KeptCluster implements AutoCloseable {
+    static final String DATA = "data";
+    private static final Logger LOG = LoggerFactory.getLogger(KeptCluster.class);
+
+    private final Path folder;
+    private final FolderLock lock;
+    private boolean isWanted = true;
+    private boolean isClosed;
+
+    private KeptCluster(Path folder, FolderLock lock) {
+        this.folder = folder;
+        this.lock = lock;
+    }
+
+    /// @throws ClusterException with one sentence if another window has it
+    public static KeptCluster take(Path folder) {
+        try {
+            return new KeptCluster(
+                    folder,
+                    FolderLock.tryLock(folder)
+                            .orElseThrow(() ->
+                                    new ClusterException(
+                                            say(
+                                                    "That cluster is open in another window. Close"
+                                                            + " it there first."))));
+        } catch (IOException e) {
+            throw cannotWrite(folder, e);
+        }
+    }
+
+    static ClusterException cannotWrite(Path at, IOException e) {
+        return new ClusterException(
+                say("Cannot write to %s: %s", at, FileErrors.whyNotWritten(e)), e);
+    }
+
+    public Path folder() {
+        return folder;
+    }
+
+    public Path data() {
+        return folder.resolve(DATA);
+    }
+
+    /// @throws ClusterException with one sentence if the plan cannot be read
+    public ClusterPlan plan() {
+        return planIn(folder);
+    }
+
+    static ClusterPlan planIn(Path folder) {
+        try (InputStream in = Files.newInputStream(folder.resolve(PlanFile.NAME))) {
+            return PlanFile.read(folder.toString(), in);
+        } catch (IOException e) {
+            throw PlanFile.damaged(folder.toString(), e);
+        }
+    }
+
+    /// @throws ClusterException with one sentence if that fails. Then the plan before stays
+    public synchronized void store(ClusterPlan plan) {
+        if (!isClosed) {
+            try {
+                WholeFile.write(
+                        folder.resolve(PlanFile.NAME), out -> out.write(PlanFile.write(plan)));
+            } catch (IOException e) {
+                throw cannotWrite(folder, e);
+            }
+        }
+    }
+
+    public synchronized boolean isWanted() {
+        return isWanted;
+    }
+
+    /// Says whether [#close] keeps it.
+    public synchronized void setWanted(boolean now) {
+        isWanted = now;
+    }
+
+    /// Call it after the cluster has ended.
+    @Override
+    public synchronized void close() {
+        if (isClosed) {
+            return;
+        }
+        isClosed = true;
+        try {
+            try (lock) {
+                if (!isWanted) {
+                    RetriedFiles.delete(folder.resolve(PlanFile.NAME));
+                }
+            }
+            if (!isWanted) {
+                RetriedFiles.deleteAll(folder);
+            }
+        } catch (IOException e) {
+            LOG.warn("Cannot delete {}: {}", folder, FileErrors.reason(e));
+        }
+    }
+}

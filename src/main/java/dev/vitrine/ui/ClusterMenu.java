@@ -1,0 +1,78 @@
+package dev.vitrine.ui;
+
+import java.util.stream.Stream;
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.run.saved.KeptClusters;
+import dev.vitrine.ui.course.MyClusters;
+import dev.vitrine.ui.model.StartingPoint;
+import dev.vitrine.ui.run.CurrentSession;
+import dev.vitrine.ui.run.Session;
+import dev.vitrine.ui.theme.Fxml;
+import dev.vitrine.ui.theme.LiveText;
+
+import javafx.beans.binding.Bindings;
+import javafx.fxml.FXML;
+import javafx.scene.control.Menu;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+
+/// The menu *My cluster*, as `cluster-menu.fxml` lists it.
+@SuppressWarnings("NullAway.Init")
+final class ClusterMenu {
+    @FXML private Menu all;
+    @FXML private Menu fresh;
+    @FXML private Menu continuing;
+    @FXML private Menu deleting;
+    @FXML private MenuItem save;
+    @FXML private MenuItem open;
+    @FXML private MenuItem timings;
+    private final MyClusters clusters; private final Consumer<StartingPoint> start;
+
+    ClusterMenu(MyClusters clusters, Overlays overlays, Consumer<StartingPoint> start) {
+        this.clusters = clusters;
+        Fxml.load("cluster-menu.fxml", this);
+        this.start = start; fresh.getItems().setAll(startingPoints());save.setOnAction(_ -> clusters.save());
+        open.setOnAction(_ -> clusters.open());
+        timings.setOnAction(_ -> overlays.showTimings());
+        list(continuing, clusters::continueWith);
+        list(deleting, folder -> overlays.askToDiscard(() -> clusters.delete(folder)));
+    }
+
+    private void list(Menu menu, Consumer<Path> action) {
+        menu.disableProperty().bind(Bindings.isEmpty(menu.getItems()));
+        clusters.others()
+                .subscribe(() -> {
+                    menu.getItems().clear();
+                    for (KeptClusters.Entry each : clusters.others()) {
+                        MenuItem item = new MenuItem(MyClusters.title(each));
+                        item.setMnemonicParsing(false);
+                        item.setId(menu.getId() + "-" + (menu.getItems().size() + 1));
+                        item.setOnAction(_ -> action.accept(each.folder()));
+                        menu.getItems().add(item);
+                    }
+                });
+    }
+
+    /// @param ofRun the last items
+    void fill(TopBar bar, List<MenuItem> ofRun, CurrentSession current) { MenuButton button = bar.clusterMenu(); bar.setStartingPoints(this::startingPoints);
+        List<MenuItem> own = List.copyOf(all.getItems());
+        all.getItems().clear();
+        button.getItems().setAll(own);
+        button.getItems().addAll(ofRun);
+        button.setOnShowing(_ -> {
+            Session running = current.session();
+            timings.setText(
+                    running == null
+                            ? say("Timings…")
+                            : say("%s timings", running.run().timings().word()) + "…");
+            clusters.list();
+        });
+    }
+
+private List<MenuItem> startingPoints() { return Stream.of(StartingPoint.values()).map(each -> { MenuItem item = new MenuItem(); LiveText.keep(item.textProperty(), each::title); item.setId("new-cluster-" + each.id()); item.setOnAction(_ -> start.accept(each)); return item; }).toList(); }
+}

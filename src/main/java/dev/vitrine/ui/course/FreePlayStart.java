@@ -1,0 +1,76 @@
+package dev.vitrine.ui.course;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.TimingPreset;
+import dev.vitrine.live.ClusterConfig;
+import dev.vitrine.live.ClusterException;
+import dev.vitrine.live.EventHub;
+import dev.vitrine.run.ClusterSetup;
+import dev.vitrine.run.saved.ClusterPlan;
+import dev.vitrine.run.saved.KeptCluster;
+import dev.vitrine.run.saved.KeptClusters;
+import dev.vitrine.ui.run.Session;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/// Starts the clusters of free play, if possible in a folder that Vitrine keeps. Its methods block.
+///
+/// @param warn gets a sentence on any thread
+record FreePlayStart(ClusterSetup setup, Consumer<String> warn) {
+    /// @param data the folder that the user has named; null for none
+    Session fresh(
+            TimingPreset timings,
+            @Nullable Path data,
+            Optional<KeptClusters> clusters,
+            EventHub hub) {
+        ClusterPlan plan = ClusterPlan.of(setup.forWindow().topology(), timings);
+        if (data == null && clusters.isPresent()) {
+            try {
+                return in(
+                        clusters.get().create(),
+                        folder -> {
+                            folder.store(plan);
+                            return open(setup.forWindow().config(timings, null), plan, folder, hub);
+                        });
+            } catch (ClusterException e) {
+                warn.accept(
+                        say(
+                                "This cluster ends with the window. %s",
+                                Session.sentence(String.valueOf(e.getMessage()))));
+            }
+        }
+        Session started = Session.open(setup, timings, data, hub);
+        started.follow(plan, warn);
+        return started;
+    }
+
+    Session continued(Path kept, EventHub hub) {
+        return in(
+                KeptCluster.take(kept),
+                folder -> {
+                    ClusterPlan plan = folder.plan();
+                    return open(plan.config(), plan, folder, hub);
+                });
+    }
+
+    private Session open(ClusterConfig config, ClusterPlan plan, KeptCluster folder, EventHub hub) {
+        Session started = Session.open(config, plan.timings(), setup, folder, hub);
+        started.follow(plan, warn);
+        return started;
+    }
+
+    private static Session in(KeptCluster folder, Function<KeptCluster, Session> start) {
+        try {
+            return start.apply(folder);
+        } catch (RuntimeException e) {
+            folder.close();
+            throw e;
+        }
+    }
+}

@@ -1,0 +1,156 @@
+package dev.vitrine.ui.course;
+
+import static dev.vitrine.text.Texts.english;
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.output.OutputKind;
+import dev.vitrine.run.saved.ClusterFile;
+import dev.vitrine.run.saved.KeptCluster;
+import dev.vitrine.run.saved.KeptClusters;
+import dev.vitrine.ui.common.Commands;
+import dev.vitrine.ui.common.FilePrompt;
+import dev.vitrine.ui.common.Notifications;
+import dev.vitrine.ui.run.CurrentSession;
+
+import javafx.collections.FXCollections;
+import javafx.collections.ObservableList;
+import javafx.stage.FileChooser.ExtensionFilter;
+
+import java.nio.file.Path;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// Continues, saves, opens and deletes the clusters of free play. On the JavaFX thread.
+public final class MyClusters {
+    private static final ExtensionFilter FILES =
+            new ExtensionFilter(english("Vitrine cluster"), "*" + ClusterFile.SUFFIX);
+    private static final DateTimeFormatter DATE =
+            DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm", Locale.ROOT)
+                    .withZone(ZoneId.systemDefault());
+    private static final int TOPICS_NAMED_MAX = 3;
+
+    private final Optional<KeptClusters> kept;
+    private final Sessions sessions;
+    private final Lessons lessons;
+    private final CurrentSession current;
+    private final FilePrompt files;
+    private final Commands commands;
+    private final Notifications notifications;
+    private final ObservableList<KeptClusters.Entry> others = FXCollections.observableArrayList();
+
+    public MyClusters(
+            ClusterChoice choice,
+            Sessions sessions,
+            Lessons lessons,
+            CurrentSession current,
+            FilePrompt files,
+            Commands commands,
+            Notifications notifications) {
+        this.kept = choice.kept();
+        this.sessions = sessions;
+        this.lessons = lessons;
+        this.current = current;
+        this.files = files;
+        this.commands = commands;
+        this.notifications = notifications;
+        sessions.setOnStarted(this::list);
+    }
+
+    /// All but the running one, the newest first.
+    public ObservableList<KeptClusters.Entry> others() {
+        return others;
+    }
+
+    public void list() {
+        kept.ifPresent(all ->
+                commands.ask(
+                        all::list,
+                        found -> {
+                            Path running = sessions.kept().map(KeptCluster::folder).orElse(null);
+                            List<KeptClusters.Entry> now =
+                                    found.stream()
+                                            .filter(each -> !each.folder().equals(running))
+                                            .toList();
+                            if (!now.equals(others)) {
+                                others.setAll(now);
+                            }
+                        }));
+    }
+
+    public static String title(KeptClusters.Entry entry) {
+        String topics =
+                entry.topics().stream()
+                        .limit(TOPICS_NAMED_MAX)
+                        .collect(
+                                Collectors.joining(
+                                        ", ",
+                                        "",
+                                        entry.topics().size() > TOPICS_NAMED_MAX ? ", …" : ""));
+        return DATE.format(entry.usedAt())
+                + " · "
+                + (topics.isEmpty() ? "" : topics + " · ")
+                + Math.ceilDiv(entry.bytes(), 1 << 20)
+                + " MB";
+    }
+
+    /// The running cluster ends only if the other one is free and has a valid plan.
+    public void continueWith(Path folder) {
+        commands.ask(
+                () -> {
+                    try (KeptCluster free = KeptCluster.take(folder)) {
+                        return free.plan();
+                    }
+                },
+                _ -> lessons.continueCluster(folder));
+    }
+
+    public void delete(Path folder) {
+        commands.ask(
+                () -> {
+                    KeptClusters.delete(folder);
+                    return folder;
+                },
+                _ -> list());
+    }
+
+    public void save() {
+        current.whenReady(now -> {
+            if (now.plan().isEmpty()) {
+                notifications.info(say("Only a cluster of free play can be saved."));
+                return;
+            }
+            Path to = files.toWrite(OutputKind.CLUSTER, FILES, "my" + ClusterFile.SUFFIX);
+            if (to != null) {
+                notifications.progress(say("Saving %s …", to.getFileName()));
+                commands.ask(
+                        () -> {
+                            ClusterFile.save(now.cluster(), now.plan().orElseThrow(), to);
+                            return to;
+                        },
+                        _ -> {
+                            notifications.progressEnded();
+                            notifications.info(say("Saved: %s", to));
+                        },
+                        notifications::failed);
+            }
+        });
+    }
+
+    public void open() {
+        Path from = kept.isEmpty() ? null : files.toRead(FILES);
+        if (from != null) {
+            notifications.progress(say("Opening %s …", from.getFileName()));
+            commands.ask(
+                    () -> ClusterFile.open(from, kept.orElseThrow()),
+                    folder -> {
+                        notifications.progressEnded();
+                        lessons.continueCluster(folder);
+                    },
+                    notifications::failed);
+        }
+    }
+}

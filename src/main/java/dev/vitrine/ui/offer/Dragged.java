@@ -1,0 +1,123 @@
+package dev.vitrine.ui.offer;
+
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.projection.snapshot.Snapshot.GroupView;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.projection.snapshot.Subject;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// What the user drags over the stage: a replica, or the committed offset of a group in its log.
+///
+/// @param group empty for a replica
+public record Dragged(Subject.OfReplica replica, String group) {
+    /// What happens if the user lets go here.
+    ///
+    /// @param place the part of the drawing that it goes to
+    public record Drop(Subject thing, Offer offer, Box place) {}
+
+    /// Empty if nothing can be dragged from this point.
+    public static Optional<Dragged> at(Drawing drawing, double x, double y) {
+        List<DrawnElement> under =
+                drawing.elements().stream().filter(each -> each.bounds().contains(x, y)).toList();
+        for (DrawnElement each : under) {
+            if (each.value() instanceof SignMeaning meaning && meaning.sign() == Sign.COMMITTED) {
+                return first(Subject.OfReplica.class, meaning.about().stream())
+                        .flatMap(replica ->
+                                first(Subject.OfGroup.class, meaning.about().stream())
+                                        .map(its -> new Dragged(replica, its.group())));
+            }
+        }
+        return first(
+                        Subject.OfReplica.class,
+                        under.stream().flatMap(each -> Stream.ofNullable(each.subject())))
+                .map(replica -> new Dragged(replica, ""));
+    }
+
+    private static <T> Optional<T> first(Class<T> kind, Stream<Subject> things) {
+        return things.filter(kind::isInstance).map(kind::cast).findFirst();
+    }
+
+    /// Empty where letting go does nothing.
+    public Optional<Drop> over(Drawing drawing, double x, double y, Offers offers) {
+        PartitionView partition = offers.now().partition(replica.topic(), replica.partition());
+        if (partition == null || !partition.replicas().contains(replica.node())) {
+            return Optional.empty();
+        }
+        return group.isEmpty()
+                ? overBroker(drawing, x, y, offers, partition)
+                : overLog(drawing, x, offers, partition);
+    }
+
+    private Optional<Drop> overBroker(
+            Drawing drawing, double x, double y, Offers offers, PartitionView partition) {
+        for (DrawnElement each : drawing.elements()) {
+            if (each.role() == DrawnElement.Role.BROKER
+                    && each.bounds().contains(x, y)
+                    && each.subject() instanceof Subject.OfNode(int to)
+                    && to != replica.node()
+                    && offers.now().nodes().stream().anyMatch(it -> it.id() == to && it.broker())) {
+                return Optional.of(
+                        new Drop(
+                                replica,
+                                offers.checked(
+                                        new PartitionOffers(offers.now(), partition)
+                                                .move(replica.node(), to)),
+                                each.bounds()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /// Beside the visible records, the offsets go on at the same distance.
+    private Optional<Drop> overLog(
+            Drawing drawing, double x, Offers offers, PartitionView partition) {
+        GroupView reader = offers.now().group(group);
+        ReplicaView log = partition.log(replica.node());
+        DrawnElement cell =
+                drawing.elements().stream()
+                        .filter(each ->
+                                each.role() == DrawnElement.Role.RECORD
+                                        && replica.equals(each.subject()))
+                        .min(
+                                Comparator.comparingDouble(
+                                        each -> Math.abs(each.bounds().centreX() - x)))
+                        .orElse(null);
+        if (reader == null
+                || log == null
+                || cell == null
+                || !(cell.value() instanceof SignMeaning meaning)
+                || meaning.offsets() == null) {
+            return Optional.empty();
+        }
+        Box box = cell.bounds();
+        long own = meaning.offsets().from();
+        long offset =
+                Math.max(
+                        log.logStartOffset(),
+                        Math.min(
+                                log.highWatermark(),
+                                own + Math.round((x - box.x()) / box.width())));
+        Box gap =
+                new Box(
+                                box.x() + (offset - own) * box.width(),
+                                box.y() - box.height() / 2,
+                                0,
+                                2 * box.height())
+                        .inset(-2);
+        return Optional.of(
+                new Drop(
+                        new Subject.OfGroup(group),
+                        offers.checked(
+                                new GroupOffers(offers, reader).resetTo(partition.id(), offset)),
+                        gap));
+    }
+}

@@ -1,0 +1,156 @@
+package dev.vitrine.ui.offer;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.failure.UserFacingException;
+import dev.vitrine.fault.Fault;
+import dev.vitrine.lesson.Action;
+
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.LongFunction;
+import java.util.stream.Stream;
+
+/// Something that a user can do with a thing. The menu, the inspector, the keys and the button
+/// beside a finding all show the same offers.
+///
+/// @param id unique among the offers of the thing, and the same in each language
+/// @param refusal why it is not possible now; empty if it is
+/// @param note what a user should know before; may be empty
+public record Offer(String id, String text, String refusal, String note, Effect effect) {
+    public sealed interface Effect {}
+
+    /// Applies faults or repairs.
+    public record Faults(List<Fault> faults) implements Effect {}
+
+    /// Runs actions in order.
+    ///
+    /// @param back undoes them; empty if nothing can
+    /// @param whyFinal why nothing can
+    public record Change(List<Action> actions, List<Action> back, String whyFinal)
+            implements Effect {
+        static Change of(List<Action> actions, List<Action> back) {
+            return new Change(List.copyOf(actions), List.copyOf(back), "");
+        }
+
+        static Change of(Action action, Action back) {
+            return of(List.of(action), List.of(back));
+        }
+
+        static Change once(Action action, String whyFinal) {
+            return new Change(List.of(action), List.of(), whyFinal);
+        }
+    }
+
+    /// Shows the note, and asks whether to go on.
+    public record Question(Effect then) implements Effect {}
+
+    /// Asks for a value.
+    ///
+    /// @param then throws an [InvalidInput] for a text that it does not accept
+    public record Input(String label, String first, Function<String, Change> then)
+            implements Effect {
+        static Input ofNumber(String label, long min, long max, LongFunction<Change> then) {
+            return new Input(
+                    label,
+                    Long.toString(min),
+                    text -> {
+                        long number = text.matches("\\d{1,18}") ? Long.parseLong(text) : -1;
+                        if (number < min || number > max) {
+                            throw new InvalidInput(
+                                    say("Enter a whole number from %s to %s.", min, max));
+                        }
+                        return then.apply(number);
+                    });
+        }
+    }
+
+    /// The message is a sentence for the user.
+    public static final class InvalidInput extends UserFacingException {
+        private static final long serialVersionUID = 1;
+
+        InvalidInput(String sentence) {
+            super(sentence);
+        }
+    }
+
+    /// Several offers under one name.
+    public record Choice(List<Offer> offers) implements Effect {}
+
+    /// Opens a view or a form about the thing.
+    public enum Page implements Effect {
+        WHY,
+        RECORDS,
+        REPLICAS,
+        SEARCH,
+        SEND_RECORD,
+        SETTINGS,
+        CLIENT_SETTINGS,
+        BYTES,
+        DELAY_FRAME,
+        CLOCK,
+        SLOW_DISK,
+        CORRUPT
+    }
+
+    static Offer of(String id, String text, Effect effect) {
+        return new Offer(id, text, "", "", effect);
+    }
+
+    static Offer of(String id, String text, Fault fault) {
+        return of(id, text, new Faults(List.of(fault)));
+    }
+
+    static Offer of(String id, String text, List<Offer> choices) {
+        return of(id, text, new Choice(choices));
+    }
+
+    /// The first reason that applies counts.
+    Offer unless(boolean isSo, String why) {
+        return isSo && isPossible() ? new Offer(id, text, why, note, effect) : this;
+    }
+
+    Offer noting(String sentences) {
+        return new Offer(id, text, refusal, sentences, effect);
+    }
+
+    Offer asking(String sentences) {
+        return new Offer(id, text, refusal, sentences, new Question(effect));
+    }
+
+    /// The same without its question.
+public Offer agreed() { return effect instanceof Question(Effect then) ? new Offer(id, text, refusal, note, then) : this; }
+
+public boolean isPossible() {
+        return refusal.isEmpty();
+    }
+
+    /// Itself, or its choices with their whole names.
+    public Stream<Offer> flat() {
+        return effect instanceof Choice(List<Offer> offers)
+                ? offers.stream()
+                        .map(it ->
+                                new Offer(
+                                        it.id,
+                                        text + ": " + it.text,
+                                        isPossible() ? it.refusal : refusal,
+                                        it.note,
+                                        it.effect))
+                : Stream.of(this);
+    }
+
+    /// What it would run. An input counts with its first value.
+    public List<Action> actions() {
+        return isPossible() ? actionsOf(effect) : List.of();
+    }
+
+    public static List<Action> actionsOf(Effect effect) {
+        return switch (effect) {
+            case Faults(List<Fault> faults) -> faults.stream().map(Action::of).toList();
+            case Change change -> change.actions();
+            case Question(Effect then) -> actionsOf(then);
+            case Input input -> input.then().apply(input.first()).actions();
+            case Choice _, Page _ -> List.of();
+        };
+    }
+}

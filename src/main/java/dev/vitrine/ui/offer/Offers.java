@@ -1,0 +1,149 @@
+package dev.vitrine.ui.offer;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.fault.Fault;
+import dev.vitrine.lesson.Action;
+import dev.vitrine.picture.words.FrameText;
+import dev.vitrine.projection.snapshot.FrameTraffic.Held;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.projection.snapshot.Snapshot.MemberView;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.run.LiveRun;
+import dev.vitrine.ui.offer.Offer.Choice;
+import dev.vitrine.ui.offer.Offer.Page;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/// The one list of what can be done with each thing at a moment.
+///
+/// @param run has the settings of Vitrine's clients; null while no running cluster is shown
+public record Offers(Snapshot now, @Nullable LiveRun run) {
+    public List<Offer> of(Subject thing) {
+        List<Offer> all = new ArrayList<>(own(thing));
+        if (!(thing instanceof Subject.OfFrame)) {
+            all.add(Offer.of("why", say("Why?"), Page.WHY));
+        }
+        return all.stream().map(this::checked).toList();
+    }
+
+    private List<Offer> own(Subject thing) {
+        return switch (thing) {
+            case Subject.OfNode(int id) -> of(now.node(id), it -> new BrokerOffers(now, it).all());
+            case Subject.OfTopic(String name) ->
+                    of(now.topic(name), it -> new TopicOffers(this, it).all());
+            case Subject.OfPartition(String topic, int number) ->
+                    of(now.partition(topic, number), it -> new PartitionOffers(now, it).all());
+            case Subject.OfReplica(String topic, int number, int node) ->
+                    of(
+                            now.partition(topic, number),
+                            it -> new PartitionOffers(now, it).ofReplica(node));
+            case Subject.OfGroup(String name) ->
+                    of(now.group(name), it -> new GroupOffers(this, it).all());
+            case Subject.OfClient _, Subject.OfMember _ ->
+                    of(now.client(nameOf(thing)), it -> new ClientOffers(this, it).all());
+            case Subject.OfFrame(long number) -> of(now.traffic().frame(number), this::ofFrame);
+            case Subject.OfMessage _, Subject.OfCluster _ -> List.of();
+        };
+    }
+
+    private static <T> List<Offer> of(@Nullable T thing, Function<T, List<Offer>> offers) {
+        return thing == null ? List.of() : offers.apply(thing);
+    }
+
+    private List<Offer> ofFrame(Held frame) {
+        String behind = FrameText.waitsBehind(frame, now.traffic());
+        return Stream.concat(
+                        Stream.of(Offer.of("show-bytes", say("Show bytes"), Page.BYTES)),
+                        Stream.of(
+                                        Offer.of(
+                                                "deliver",
+                                                say("Deliver"),
+                                                new Fault.DeliverFrame(frame.frame())),
+                                        Offer.of("delay", say("Delay…"), Page.DELAY_FRAME),
+                                        Offer.of(
+                                                "drop",
+                                                say("Drop"),
+                                                new Fault.SwallowFrame(frame.frame())))
+                                .map(each -> each.unless(!behind.isEmpty(), behind)))
+                .toList();
+    }
+
+    /// A request of an administrator needs running time and a controller.
+    Offer checked(Offer offer) {
+        if (offer.effect() instanceof Choice(List<Offer> choices)) {
+            return new Offer(
+                    offer.id(),
+                    offer.text(),
+                    offer.refusal(),
+                    offer.note(),
+                    new Choice(choices.stream().map(this::checked).toList()));
+        }
+        boolean isRequest =
+                offer.actions().stream().anyMatch(Action.Administrative.class::isInstance);
+        return offer.unless(
+                        isRequest && now.traffic().paused(),
+                        say("Time is paused. Resume it first."))
+                .unless(
+                        isRequest && !now.controller().isKnown(),
+                        say("The cluster has no active controller now."));
+    }
+
+    /// The first offer that has one of these ids, also among the choices.
+    public Optional<Offer> find(Subject thing, String... ids) {
+        return of(thing).stream()
+                .flatMap(Offer::flat)
+                .filter(each -> List.of(ids).contains(each.id()))
+                .findFirst();
+    }
+
+    public String nameOf(Subject thing) {
+        return switch (thing) {
+            case Subject.OfNode(int id) ->
+                    say(
+                            now.nodes().stream().anyMatch(it -> it.id() == id && !it.broker())
+                                    ? "controller %s"
+                                    : "broker %s",
+                            id);
+            case Subject.OfTopic(String name) -> name;
+            case Subject.OfPartition(String topic, int number) -> topic + "-" + number;
+            case Subject.OfReplica(String topic, int number, int node) ->
+                    say("%s on broker %s", topic + "-" + number, node);
+            case Subject.OfGroup(String name) -> say("group %s", name);
+            case Subject.OfClient(String name) -> name;
+            case Subject.OfMember(String group, String id) ->
+                    Stream.ofNullable(now.group(group))
+                            .flatMap(it -> it.members().stream())
+                            .filter(it -> it.memberId().equals(id))
+                            .map(MemberView::clientId)
+                            .findFirst()
+                            .orElse("");
+            case Subject.OfFrame(long number) -> say("frame #%s", number);
+            case Subject.OfMessage _, Subject.OfCluster _ -> "";
+        };
+    }
+
+    /// The action that started one of Vitrine's clients, also if it has ended since.
+    Optional<Action> startOf(String client) {
+        return run == null ? Optional.empty() : run.executor().startOf(client);
+    }
+
+    List<String> runningClients() {
+        return run == null ? List.of() : run.workload().clients();
+    }
+
+    boolean isPaused(String client) {
+        return run != null && run.workload().isPaused(client);
+    }
+
+    /// Starts a client. If it is paused now, it will be paused again.
+    List<Action> starting(String client, Action start) {
+        return isPaused(client) ? List.of(start, new Action.PauseClient(client)) : List.of(start);
+    }
+}

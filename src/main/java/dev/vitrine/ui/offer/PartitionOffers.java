@@ -1,0 +1,176 @@
+package dev.vitrine.ui.offer;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.fault.Fault;
+import dev.vitrine.fault.LinkEnd;
+import dev.vitrine.fault.Route;
+import dev.vitrine.lesson.Action;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Snapshot.TopicView;
+import dev.vitrine.ui.offer.Offer.Change;
+import dev.vitrine.ui.offer.Offer.Faults;
+import dev.vitrine.ui.offer.Offer.Page;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// What can be done with a partition, and with each of its replicas.
+record PartitionOffers(Snapshot now, PartitionView partition) {
+    List<Offer> all() {
+        List<Offer> all = new ArrayList<>();
+        all.add(
+                Offer.of(
+                        "leader",
+                        say("Leader"),
+                        partition.replicas().stream()
+                                .sorted()
+                                .map(node -> lead("leader-" + node, say("Broker %s", node), node))
+                                .toList()));
+        all.addAll(records());
+        all.add(
+                Offer.of(
+                        "show-replicas",
+                        say("Show its replicas one below the other"),
+                        Page.REPLICAS));
+        return all;
+    }
+
+    List<Offer> ofReplica(int node) {
+        if (!partition.replicas().contains(node)) {
+            return records();
+        }
+        List<Offer> moves =
+                now.nodes().stream()
+                        .filter(each -> each.broker() && !partition.replicas().contains(each.id()))
+                        .map(each -> move(node, each.id()))
+                        .toList();
+        return Stream.concat(
+                        Stream.of(
+                                lead("lead", say("Make it the leader"), node),
+                                Offer.of("move", say("Move it"), moves)
+                                        .unless(
+                                                moves.isEmpty(),
+                                                say(
+                                                        "Each broker has a replica of %s. Add a"
+                                                                + " broker first.",
+                                                        partition.id())),
+                                copying(node)),
+                        records().stream())
+                .toList();
+    }
+
+    private List<Offer> records() {
+        TopicView topic = now.topic(partition.id().topic());
+        return List.of(
+                TopicOffers.send(topic == null || topic.internal()),
+                Offer.of("search", say("Search…"), Page.SEARCH),
+                Offer.of("show-records", say("Show its records"), Page.RECORDS));
+    }
+
+    private Offer lead(String id, String text, int node) {
+        Offer offer =
+                Offer.of(id, text, election(node))
+                        .unless(!now.isUp(node), say("Broker %s is down.", node))
+                        .unless(partition.leader() == node, say("Broker %s is the leader.", node))
+                        .unless(isMoving(partition), moving());
+        return partition.isOffline()
+                ? offer.asking(
+                        say(
+                                "This is an unclean election. The records that this replica lacks"
+                                        + " are lost."))
+                : offer.unless(
+                                !partition.isr().contains(node),
+                                say("Broker %s is not in sync.", node))
+                        .noting(say("Kafka elects the first broker in the list of replicas."));
+    }
+
+    Change election(int node) {
+        List<Action> actions = new ArrayList<>();
+        if (partition.preferredLeader() != node) {
+            actions.add(preferring(node));
+        }
+        actions.add(new Action.Elect(partition.id(), partition.isOffline()));
+        if (partition.isOffline()) {
+            return new Change(actions, List.of(), say("An unclean election is final."));
+        }
+        List<Action> back =
+                new ArrayList<>(
+                        List.of(
+                                preferring(partition.leader()),
+                                new Action.Elect(partition.id(), false)));
+        if (partition.preferredLeader() != partition.leader()) {
+            back.add(asNow(partition));
+        }
+        return Change.of(actions, back);
+    }
+
+    private Action preferring(int node) {
+        return new Action.Reassign(
+                partition.id(),
+                Stream.concat(Stream.of(node), partition.replicas().stream()).distinct().toList());
+    }
+
+    static Action asNow(PartitionView partition) {
+        return new Action.Reassign(partition.id(), partition.replicas());
+    }
+
+    static boolean isMoving(PartitionView partition) {
+        return !partition.adding().isEmpty() || !partition.removing().isEmpty();
+    }
+
+    static String moving() {
+        return say("Replicas are still being moved.");
+    }
+
+    Offer move(int from, int to) {
+        List<Integer> replicas =
+                partition.replicas().stream().map(each -> each == from ? to : each).toList();
+        return Offer.of(
+                        "move-" + to,
+                        say("To broker %s", to),
+                        Change.of(new Action.Reassign(partition.id(), replicas), asNow(partition)))
+                .unless(
+                        partition.replicas().contains(to),
+                        say("Broker %s already has a replica of %s.", to, partition.id()))
+                .unless(!now.isUp(to), say("Broker %s is down.", to))
+                .unless(isMoving(partition), moving())
+                .unless(partition.isOffline(), noLeader());
+    }
+
+    private String noLeader() {
+        return say("%s has no leader.", partition.id());
+    }
+
+    private Offer copying(int node) {
+        List<Fault> releases =
+                now.diagnostics().obstacles().linkFaults().stream()
+                        .<Fault>flatMap(each ->
+                                each.fault() instanceof Fault.Hold(Route route)
+                                                && route.equals(fetch(node, route.to()))
+                                        ? Stream.of(new Fault.Release(route))
+                                        : Stream.empty())
+                        .toList();
+        if (!releases.isEmpty()) {
+            return Offer.of("resume-copying", say("Resume its copying"), new Faults(releases));
+        }
+        return Offer.of(
+                        "stop-copying",
+                        say("Stop its copying"),
+                        new Fault.Hold(fetch(node, LinkEnd.of(partition.leader()))))
+                .noting(
+                        say(
+                                "This stops all that broker %s copies from broker %s, because one"
+                                        + " request fetches it all.",
+                                node, partition.leader()))
+                .unless(partition.isOffline(), noLeader())
+                .unless(partition.leader() == node, say("Broker %s is the leader.", node))
+                .unless(!now.isUp(node), say("Broker %s is down.", node));
+    }
+
+    private static Route fetch(int follower, LinkEnd leader) {
+        return new Route("FETCH", LinkEnd.of(follower), leader, false);
+    }
+}

@@ -1,0 +1,26 @@
+package dev.vitrine.ui.panel;
+
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.console.CommandPage;
+import dev.vitrine.ui.offer.Offer;
+import dev.vitrine.ui.offer.Offers;
+
+import javafx.scene.Node;
+
+/// Gives controls the offers of the shown moment, and runs them.
+public interface OfferSource {
+    Offers offers();
+
+    /// Runs an offer as it is now, or says why that is not possible.
+    ///
+    /// @param button a form opens beside it
+    void run(Subject thing, String id, Node button);
+
+    /// Why an offer is not possible, or else its note and its commands.
+    default String explain(Offer offer) {
+        return offer.isPossible()
+                ? (offer.note() + "\n" + CommandPage.inShort(offer.actions(), offers().now()))
+                        .strip()
+                : offer.refusal();
+    }
+}

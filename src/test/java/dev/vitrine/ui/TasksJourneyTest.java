@@ -1,0 +1,476 @@
+package dev.vitrine.ui;
+
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.run.saved.ClusterFile;
+import java.util.function.Predicate;
+import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.AfterEach;
+import dev.vitrine.workload.Workload;
+import javafx.scene.control.Slider;
+import java.util.stream.Stream;
+import javafx.scene.Parent;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Snapshot.GroupView;
+import org.junit.jupiter.api.Test;
+import dev.vitrine.run.saved.KeptClusters;
+import dev.vitrine.ui.draw.DrawingView;
+import javafx.scene.control.ButtonBase;
+import java.util.ArrayList;
+import org.junit.jupiter.api.Tag;
+import java.util.Optional;
+import dev.vitrine.ui.common.WindowPreferences;
+import dev.vitrine.picture.shapes.Box;
+import java.util.concurrent.Callable;
+import org.junit.jupiter.api.io.TempDir;
+import dev.vitrine.Sweep;
+import org.junit.jupiter.api.BeforeEach;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.vitrine.projection.snapshot.GroupState;
+import dev.vitrine.ui.run.Session;
+
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.stage.Window;
+
+import java.nio.file.Path;
+import java.util.List;
+
+/// A student does the ordinary tasks of free play by mouse, and five of them by keyboard.
+@Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
+final class TasksJourneyTest {
+    private static final int CONTROLS_MAX = 20;
+    @TempDir Path home;
+    private OpenWindow open;
+
+    @BeforeEach
+    void shopAndKitchen() {
+        openWindow();
+        open.click("#new-cluster-orders");
+        until(
+                "both cooks read",
+                now ->
+                        now.hasMembers("kitchen")
+                                && kitchen().members().size() == 2
+                                && kitchen().lags().size() == 3
+                                && kitchen().lags().stream().allMatch(lag -> lag.committed() > 0));
+    }
+
+    private void openWindow() {
+        WindowPreferences preferences = WindowPreferences.in(home.resolve("window.properties"));
+        preferences.size(1_366, 768);
+        open = OpenWindow.asAtFirst(preferences);
+    }
+
+    @AfterEach
+    void close() {
+        open.close();
+    }
+
+    /// Also counts the controls in each frame.
+    private void until(String what, Predicate<Snapshot> isSo) {
+        Await.until(
+                what,
+                () -> {
+                    assertThat(controls()).hasSizeLessThanOrEqualTo(CONTROLS_MAX);
+                    return isSo.test(open.window().shown());
+                });
+    }
+
+    private List<Node> controls() {
+        return Stream.of(".v-top-bar", ".v-news", ".v-time")
+                .flatMap(bar -> open.window().scene().getRoot().lookupAll(bar + " *").stream())
+                .filter(each ->
+                        (each instanceof ButtonBase || each instanceof Slider)
+                                && Menus.isShown(each))
+                .toList();
+    }
+
+    private PartitionView orders(int number) {
+        return open.window().shown().partition("orders", number);
+    }
+
+    private GroupView kitchen() {
+        return open.window().shown().group("kitchen");
+    }
+
+    private void said(String words) {
+        until(words, _ -> ((Label) open.node("#news-text")).getText().contains(words));
+    }
+
+    private void remedy(String text) {
+        until(
+                text,
+                _ ->
+                        open.has("#news-action")
+                                && ((Button) open.node("#news-action")).getText().equals(text));
+        open.click("#news-action");
+    }
+
+    private void has(String client, String setting, String value) {
+        until(
+                client + " has " + value,
+                now ->
+                        now.client(client).isHere()
+                                && now.client(client).settings().get(setting).startsWith(value));
+    }
+
+    private void onStage(String element) {
+        open.click(open.window().stage(), element);
+    }
+
+    @Test
+    void aKilledLeaderLeadsAgainAndItsFailoverIsReplayed() {
+        onStage("kill-1");
+        until("a failover", _ -> orders(0).leader() > 1);
+        open.click("#news-again");
+        until("the replay", _ -> open.window().travel().isPast());
+        until("its end", _ -> !open.window().travel().isPast());
+        onStage("restart-1");
+        remedy("Let broker 1 lead again");
+        until("broker 1 leads", _ -> orders(0).leader() == 1);
+        open.offer("replica-orders-0@3", "lead");
+        until("broker 3 leads", _ -> orders(0).leader() == 3);
+        open.click("Undo: Make it the leader (orders-0 on broker 3)");
+        until(
+                "as before",
+                _ -> orders(0).leader() == 1 && orders(0).replicas().equals(List.of(1, 2, 3)));
+    }
+
+    @Test
+    void allBrokersDieAndComeBack() {
+        List.of(2, 3, 1).forEach(node -> onStage("kill-" + node));
+        until("all are down", now -> now.brokersDown() == 3);
+        long end = open.partition("orders", 0).logEnd();
+        List.of(2, 3, 1).forEach(node -> onStage("restart-" + node));
+        until("new orders", now -> now.underReplicated() == 0 && orders(0).highWatermark() > end);
+    }
+
+    @Test
+    void aSlowConsumerLagsAndIsCured() {
+        for (long ms : List.of(2_000L, 4_000L)) {
+            open.offer(cook1(), "slower");
+            works(ms);
+        }
+        until("lag", _ -> kitchen().totalLag() > 4);
+        for (long ms : List.of(2_000L, 400L)) {
+            open.offer(cook1(), "faster");
+            works(ms);
+        }
+        until("no lag", _ -> kitchen().totalLag() == 0);
+    }
+
+    private String cook1() {
+        return Fx.on(() ->
+                open.window().stage().drawing().elements().stream()
+                        .filter(each -> each.id().matches("(member|client)-.*cook1.*"))
+                        .findFirst()
+                        .orElseThrow()
+                        .id());
+    }
+
+    private void works(long ms) {
+        int before = Fx.on(() -> kitchen().generation());
+        Workload own = open.session().run().workload();
+        until(
+                "cook1 is back",
+                now ->
+                        own.lastConsumerPlan("cook1").processingMs() == ms
+                                && now.client("cook1").isHere()
+                                && kitchen().generation() > before
+                                && kitchen().members().size() == 2
+                                && kitchen().state() == GroupState.STABLE);
+    }
+
+    @Test
+    void aFasterProducerWithAcksOneLosesARecordAtABrokerThatIsCutOff() {
+        open.offer("client-shop", "faster");
+        has("shop", "rate", "2");
+        open.offer("client-shop", "acks", "acks-1");
+        has("shop", "acks", "1");
+        open.offer("broker-2", "network", "cut-from-brokers");
+        until(
+                "records only on broker 2",
+                _ ->
+                        orders(1).leader() != 2
+                                && orders(1).log(2).logEndOffset() > orders(1).logEnd());
+        remedy("Reconnect broker 2");
+        until("a loss", now -> now.counters().recordsLost() > 0 && now.underReplicated() == 0);
+    }
+
+    @Test
+    void aBrokerLeavesTheNetworkAndAReplicaStopsCopying() {
+        open.offer("broker-3", "network", "cut-from-all");
+        until("out of sync", _ -> !orders(0).isr().contains(3));
+        open.offer("broker-3", "network", "reconnect");
+        until("in sync", now -> now.underReplicated() == 0);
+        open.offer("replica-orders-0@2", "stop-copying");
+        until("out of sync", _ -> !orders(0).isr().contains(2));
+        open.offer("replica-orders-0@2", "resume-copying");
+        until("in sync", now -> now.underReplicated() == 0);
+    }
+
+    @Test
+    void newPartitionsGetRecords() {
+        open.offer("topic-orders", "add-partitions");
+        open.submit("#ask-add-partitions");
+        remedy("Restart shop");
+        until("a record there", _ -> orders(3).logEnd() > 0);
+    }
+
+    @Test
+    void aReplicaIsDraggedToANewBroker() {
+        open.click("#addBroker");
+        said("Broker 4 has no replica");
+        open.drag("replica-orders-0@2", () -> open.cornerOf("broker-4"));
+        until("the move", _ -> orders(0).replicas().equals(List.of(1, 4, 3)));
+        open.offer("topic-orders", "replicas", "replicas-2");
+        until(
+                "two replicas",
+                now ->
+                        now.partitionsOfUsers().stream()
+                                .allMatch(each -> each.replicas().size() == 2));
+    }
+
+    private void addGroup(String name) {
+        open.click("#addConsumer");
+        enter("#add-consumer-group", name);
+        open.submit("#add-consumer");
+        until(name, now -> now.hasMembers(name));
+    }
+
+    private void enter(String field, String text) {
+        open.click(field).push(KeyCode.SHORTCUT, KeyCode.A).write(text);
+    }
+
+    @Test
+    void aSecondGroupAndAResetReadFromTheStart() {
+        addGroup("audit");
+        until(
+                "it has read all",
+                now ->
+                        now.clients().getLast().consumed() != null
+                                && now.clients().getLast().consumed().consumed()
+                                        == now.counters().recordsAppended());
+        open.offer("group-kitchen", "read", "from-start");
+        open.submit("#ask-from-start");
+        until("read again", now -> now.client("cook2").consumed().duplicates() > 0);
+    }
+
+    @Test
+    void aCommittedOffsetIsDraggedBackAndALogScrolls() {
+        onStage("older-orders-0@1");
+        until("the first record", _ -> open.hasElement("cell-orders-0@1-0"));
+        open.drag("committed-orders-0-kitchen", () -> open.cornerOf("cell-orders-0@1-0"));
+        open.submit("#ask-reset");
+        until("read again", now -> now.client("cook1").consumed().duplicates() >= 5);
+        assertThat(open.shown().client("cook2").consumed().duplicates()).isZero();
+        onStage("newer-orders-0@1");
+        until("later records", _ -> !open.hasElement("cell-orders-0@1-0"));
+    }
+
+    @Test
+    void aTopicIsCompactedAndThenLosesOldRecords() {
+        open.offer("topic-orders", "compact");
+        open.submit("#ask-compact");
+        until("compaction", _ -> orders(0).log(1).compactedTo() > 0);
+        open.offer("topic-orders", "retention");
+        open.submit("#ask-retention");
+        until("retention", _ -> orders(0).log(1).logStartOffset() > 0);
+    }
+
+    @Test
+    void theCooksGetTheRecordsOfAnAbortedTransaction() {
+        open.offer("client-shop", "transaction", "begin");
+        open.submit("#ask-begin");
+        until("an open transaction", _ -> !orders(0).log(1).transactions().isEmpty());
+        open.offer("client-shop", "transaction", "abort");
+        said("abort");
+        until(
+                "its tick",
+                _ ->
+                        open.hasElement(
+                                "read-kitchen-orders-0@1-"
+                                        + orders(0)
+                                                .log(1)
+                                                .transactions()
+                                                .getFirst()
+                                                .firstOffset()));
+    }
+
+    @Test
+    void aLargeClusterShowsItsBusyTopic() {
+        for (int node : List.of(4, 5, 6)) {
+            open.click("#addBroker");
+            until("broker " + node, now -> now.node(node) != null && !now.node(node).fenced());
+        }
+        for (String topic : List.of("bills", "meals", "tips")) {
+            open.click("#addTopic");
+            enter("#add-topic-name", topic);
+            enter("#add-topic-partitions", "9");
+            open.submit("#add-topic");
+        }
+        List.of("audit", "tax").forEach(this::addGroup);
+        assertThat(open.shown().partitionsOfUsers()).hasSize(30);
+        open.click("#picture-topics");
+        until(
+                "the rate of orders",
+                _ ->
+                        open.window().stage().drawing().labels().stream()
+                                .anyMatch(each ->
+                                        each.text()
+                                                .matches(
+                                                        ".*[1-9] ?(rec/s|records? a"
+                                                                + " second|/s).*")));
+    }
+
+    @Test
+    void theClusterContinuesAfterALessonAfterTheWindowAndFromAFile() {
+        open.offer("group-kitchen", "add-consumer");
+        until("a third cook", _ -> kitchen().members().size() == 3);
+        String id = open.session().cluster().clusterId();
+        long end = open.partition("orders", 0).highWatermark();
+        Predicate<Snapshot> goesOn =
+                now ->
+                        open.window().session() != null
+                                && open.session().cluster().clusterId().equals(id)
+                                && now.client("cook3") != null
+                                && orders(0).highWatermark() > end
+                                && now.hasMembers("kitchen")
+                                && kitchen().members().size() == 3;
+        Path file = home.resolve("Küche 1" + ClusterFile.SUFFIX);
+        open.means(file);
+        open.click("#save-cluster");
+        until("the file", _ -> open.window().notifications().shown().startsWith("Saved"));
+        open.click("#all-lessons");
+        open.startFromCourse("first-record");
+        Fx.on(() -> {
+            open.window().lessons().exploreFreely(open.window().layout()::explore);
+            return true;
+        });
+        remedy("Continue my cluster");
+        until("after the lesson", goesOn);
+        open.close();
+        openWindow();
+        assertThat(open.shown().partitionsOfUsers()).isEmpty();
+        remedy("Continue my cluster");
+        until("after the window", goesOn);
+        Session before = open.session();
+        open.means(file);
+        open.click("#open-cluster");
+        until("from the file", goesOn.and(_ -> !open.session().equals(before)));
+        assertThat(new KeptClusters(home.resolve("clusters")).list()).hasSize(2);
+    }
+
+    @Test
+    void aClickOnANameSelectsAndMovesNothing() {
+        for (String element : List.of("row-orders-1", "topic-orders", "group-kitchen")) {
+            Box before = open.element(element).bounds();
+            open.click(() -> open.cornerOf(element));
+            until(
+                    "the inspector",
+                    _ ->
+                            open.has("#inspector")
+                                    && element.endsWith(
+                                            ((Label) open.node("#inspector-title")).getText()));
+            assertThat(open.element(element).bounds()).isEqualTo(before);
+            assertThat(
+                            Fx.on(() ->
+                                    open.node("#inspector")
+                                            .contains(
+                                                    open.node("#inspector")
+                                                            .screenToLocal(
+                                                                    open.cornerOf(element)))))
+                    .isFalse();
+            open.robot.type(KeyCode.ESCAPE);
+        }
+    }
+
+    @Test
+    void theBarsFitFrom480PixelsInBothLanguages() {
+        open.offer("broker-3", "network", "cut-from-all");
+        until("a remedy", _ -> open.has("#news-action") && orders(2).leader() != 3);
+        List<String> faults = new ArrayList<>();
+        for (String language : List.of("de", "en")) {
+            for (int width : List.of(480, 560, 700, 960, 1_150, 1_366)) {
+                Fx.on(() -> {
+                    open.window().lessons().setLanguage(language);
+                    open.window().scene().getWindow().setWidth(width);
+                    return true;
+                });
+                long fromMs = open.shown().atMs();
+                until("the new texts", now -> now.atMs() > fromMs + 500);
+                Fx.on(() -> {
+                    for (String bar : List.of(".v-top-bar", "#time", ".v-tabs", "#news > HBox")) {
+                        Parent row = (Parent) open.node(bar);
+                        Fitting.faults(row)
+                                .forEach(each -> faults.add(language + " " + width + ": " + each));
+                        assertThat(row.localToScene(row.getLayoutBounds()).getMaxX())
+                                .as(bar)
+                                .isLessThan(width + 1);
+                    }
+                    assertThat(open.node("#time-slider").getLayoutBounds().getWidth())
+                            .isGreaterThan(60);
+                    return true;
+                });
+            }
+        }
+        assertThat(faults).isEmpty();
+    }
+
+    @Test
+    void fiveTasksByKeyboard() {
+        open.robot.type(KeyCode.DIGIT1, KeyCode.K);
+        until("a failover", _ -> orders(0).leader() > 1);
+        open.robot.type(KeyCode.R);
+        until("in sync", now -> now.underReplicated() == 0);
+        byKeys(new Subject.OfNode(1), "lead-again");
+        until("broker 1 leads", _ -> orders(0).leader() == 1);
+
+        byKeys(new Subject.OfClient("shop"), "faster");
+        has("shop", "rate", "2");
+        byKeys(new Subject.OfClient("shop"), "acks", "acks-1");
+        has("shop", "acks", "1");
+
+        byKeys(new Subject.OfGroup("kitchen"), "read", "from-start");
+        open.robot.type(KeyCode.ENTER);
+        until("read again", now -> now.client("cook2").consumed().duplicates() > 0);
+
+        byKeys(new Subject.OfTopic("orders"), "compact");
+        open.robot.type(KeyCode.ENTER);
+        until("compaction", _ -> orders(0).log(1).compactedTo() > 0);
+
+        byKeys(new Subject.OfNode(3), "network", "cut-from-all");
+        until("out of sync", _ -> !orders(0).isr().contains(3));
+        byKeys(new Subject.OfNode(3), "network", "reconnect");
+        until("in sync", now -> now.underReplicated() == 0);
+    }
+
+    private void byKeys(Subject thing, String... ids) {
+        DrawingView stage = open.window().stage();
+        typeUntil(
+                () -> stage.isFocused() ? KeyCode.TAB : KeyCode.F6,
+                () -> stage.focusedSubject().equals(Optional.of(thing)));
+        open.robot.type(KeyCode.E);
+        for (String id : ids) {
+            typeUntil(
+                    () -> KeyCode.DOWN,
+                    () ->
+                            Window.getWindows().stream()
+                                    .anyMatch(each ->
+                                            each.getScene().getFocusOwner() instanceof Node item
+                                                    && ("offered-" + id).equals(item.getId())));
+            open.robot.type(KeyCode.ENTER);
+        }
+    }
+
+    private void typeUntil(Callable<KeyCode> key, Callable<Boolean> isThere) {
+        for (int typed = 0; !Fx.on(isThere); typed++) {
+            assertThat(typed).as("keys").isLessThan(100);
+            open.robot.type(Fx.on(key));
+        }
+    }
+}
