@@ -17,6 +17,8 @@ jobs:
             command: mvn -B -q verify -Pall
           - name: every-fact-can-fail
             command: mvn -B -q test -Dtest=MutationsTest -Dmutations=all
+          - name: on-apache-kafka
+            command: mvn -B -q test -Pconformance -Dtest=LessonsOnKafkaTest,WatchKafkaTest
     runs-on: ubuntu-latest
     timeout-minutes: 120
     steps:

@@ -295,7 +295,10 @@ final class ArchitectureTest {
                 noClasses()
                         .that()
                         .resideOutsideOfPackages(
-                                "dev.vitrine.wire..", "dev.vitrine.broker..", "dev.vitrine.sim..")
+                                "dev.vitrine.wire..",
+                                "dev.vitrine.broker..",
+                                "dev.vitrine.sim..",
+                                "dev.vitrine.watch..")
                         .should()
                         .dependOnClassesThat()
                         .resideInAPackage("org.apache.kafka.common.message..")

@@ -93,7 +93,13 @@ final class RealKafka implements Servers {
             if (settings.containsKey(jaasOf("plain"))) {
                 loginPort = ports.get(2 * count + id - 1);
                 listener += "," + SASL + "://127.0.0.1:" + loginPort;
-                protocols += "," + SASL + ":" + SASL;
+                protocols +=
+                        ","
+                                + SASL
+                                + ":"
+                                + (settings.containsKey("ssl.keystore.location")
+                                        ? "SASL_SSL"
+                                        : SASL);
             }
             all.put("process.roles", "broker,controller");
             all.put("node.id", String.valueOf(id));
@@ -172,7 +178,7 @@ final class RealKafka implements Servers {
         }
     }
 
-    private static List<Integer> freePorts(int count) throws IOException {
+    static List<Integer> freePorts(int count) throws IOException {
         List<ServerSocket> held = new ArrayList<>();
         List<Integer> ports = new ArrayList<>();
         for (int i = 0; i < count; i++) {

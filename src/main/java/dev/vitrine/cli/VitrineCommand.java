@@ -66,6 +66,7 @@ import java.util.concurrent.Callable;
             Handout.class,
             Answers.class,
             Serve.class,
+            Watch.class,
             Kafka.class,
             Export.class,
             Simulate.class

@@ -1270,4 +1270,38 @@ public sealed interface Event {
             long baseOffset,
             long lastOffset)
             implements Event {}
+
+    // ---- a cluster that is watched from outside ------------------------------------------------
+
+    /// A poll has ended. The events that follow with the same time are the differences from the
+    /// poll before, and have no known order or cause.
+    ///
+    /// @param continues false for the first poll, and after a gap
+    /// @param controller the active one; -1 if it is not known
+    /// @param silentGroups those about which an answer is missing
+    record ClusterObserved(
+            int node,
+            long atMs,
+            boolean continues,
+            List<SeenBroker> brokers,
+            int controller,
+            int controllerEpoch,
+            List<String> silentGroups,
+            List<Unseen> unseen)
+            implements Event {}
+
+    /// @param host empty if only the replicas of a partition name it
+    /// @param listed whether Kafka's metadata has it, which leaves out fenced brokers
+    record SeenBroker(
+            int id, String host, int port, String rack, boolean answers, boolean listed) {}
+
+    /// What a poll could not see.
+    enum Unseen {
+        METADATA,
+        /// The cluster refuses the request for it.
+        CONTROLLER,
+        DENIED_TOPIC,
+        /// There are too many partitions or groups.
+        TOO_MUCH
+    }
 }

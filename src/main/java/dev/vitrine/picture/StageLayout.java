@@ -71,7 +71,7 @@ public final class StageLayout implements DrawingSource {
     private static final double WHEEL_ROW = 14;
 
     /// The number of values of [GridFrame#detail].
-    private static final int GRID_DETAILS = 5;
+    private static final int GRID_DETAILS = 4;
 
     /// The height of a plain card of a client.
     private static final double BAND_MIN = 60;
@@ -84,6 +84,7 @@ public final class StageLayout implements DrawingSource {
     private @Nullable StepNeeds needs;
     private ReceivedRecords received = ReceivedRecords.NONE;
     private RecordContents contents = RecordContents.NONE;
+    private RecordContents ownContents = RecordContents.NONE;
     private long drawnContents;
     private boolean isWaiting;
 
@@ -238,6 +239,7 @@ public final class StageLayout implements DrawingSource {
 
     /// @param contents the records in the logs
     public void setContents(RecordContents contents) {
+        this.ownContents = contents;
         this.contents = contents;
         last.forget();
     }
@@ -366,11 +368,14 @@ public final class StageLayout implements DrawingSource {
     @Override
     public Drawing draw(DrawingInput input, TextMeasure measure) {
         frameMs = input.frameMs();
+        // The stage fetches no records of a watched cluster, and has not seen them travel.
+        boolean isWatched = input.snapshot().isWatched();
+        contents = isWatched ? RecordContents.NONE : ownContents;
         if (pulsingEndMs.isEmpty() && !input.isStill()) {
             pulsingEndMs = OptionalLong.of(Pulsing.endMs(frameMs));
             last.forget();
         }
-        if (!options.isLesson() && !pace.lets(input)) {
+        if (isWatched || (!options.isLesson() && !pace.lets(input))) {
             flow.reset();
             return drawNow(input, measure);
         } else if (input.isStill()) {

@@ -48,6 +48,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /// Plays a lesson on a [LiveRun]: runs its actions, waits for its conditions and checks its facts.
@@ -138,9 +139,15 @@ public final class Player implements AutoCloseable {
         ClusterConfig asked = adjust.apply(LessonCluster.forPlaying(lesson.topology(), timings));
         // Two clusters need the same leaders and the same active controller.
         ClusterConfig config = lesson.sideBySide() == null ? asked : asked.repeatable();
+        return open(lesson, hub, rightHub, () -> LiveRun.start(config, timings, hub));
+    }
+
+    /// @param start starts any cluster that publishes its events to `hub`
+    public static Player open(
+            Lesson lesson, EventHub hub, EventHub rightHub, Supplier<LiveRun> start) {
         SnapshotFeed feed = new SnapshotFeed(hub);
         try {
-            return new Player(lesson, LiveRun.start(config, timings, hub), feed, rightHub);
+            return new Player(lesson, start.get(), feed, rightHub);
         } catch (RuntimeException e) {
             feed.close();
             throw e;

@@ -2,6 +2,7 @@ package dev.vitrine.projection;
 
 import dev.vitrine.event.Event;
 import dev.vitrine.projection.cause.CausesFold;
+import dev.vitrine.projection.fold.ActivityLog;
 import dev.vitrine.projection.fold.GroupsFold;
 import dev.vitrine.projection.fold.QuorumFold;
 import dev.vitrine.projection.fold.SettingsFold;
@@ -14,8 +15,10 @@ import dev.vitrine.projection.metric.MetricsFold;
 import dev.vitrine.projection.snapshot.Copyable;
 import dev.vitrine.projection.snapshot.Diagnostics;
 import dev.vitrine.projection.snapshot.InvariantResult;
+import dev.vitrine.projection.snapshot.Observation;
 import dev.vitrine.projection.snapshot.Rights;
 import dev.vitrine.projection.snapshot.Snapshot.Controller;
+import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.projection.snapshot.SnapshotLimits;
 import dev.vitrine.projection.snapshot.Usage;
 
@@ -37,10 +40,13 @@ final class DiagnosticsFold implements Copyable {
 
     private final GroupsFold groups;
     private final UsageFold usage;
+    private final ActivityLog activity;
     private final Map<String, Event.TableChanged> tables = new LinkedHashMap<>();
+    private @Nullable Observation observation;
     private Diagnostics view = Diagnostics.EMPTY;
 
-    DiagnosticsFold(TopicsFold topics, GroupsFold groups, UsageFold usage) {
+    DiagnosticsFold(TopicsFold topics, GroupsFold groups, UsageFold usage, ActivityLog activity) {
+        this.activity = activity;
         this.usage = usage;
         this.groups = groups;
         metrics = new MetricsFold(topics, causes, settings, groups);
@@ -48,9 +54,14 @@ final class DiagnosticsFold implements Copyable {
 
     /// @param nowMs the newest event's time so far
     void apply(Event event, Controller controller, long nowMs) {
+        if (event instanceof Event.ClusterObserved poll) {
+            observation = Observation.after(observation, poll);
+        }
         quorum.apply(event);
         boolean isOutdated = groups.isOutdated(event);
-        if (!isOutdated) {
+        if (observation != null) {
+            causes.observed(event, activity);
+        } else if (!isOutdated) {
             causes.apply(event);
         }
         creation.apply(event);
@@ -65,12 +76,15 @@ final class DiagnosticsFold implements Copyable {
         if (IncidentsFold.isAboutCluster(event)) {
             incidents.look(nowMs, metrics.underReplicated(), metrics.offline());
         }
-        incidents.lookAtGroups(nowMs, groups::view, usage);
+        incidents.lookAtGroups(nowMs, this::currentGroups, usage);
     }
 
     /// Checks the invariants, after [#apply].
     void check(Event event) {
-        checks.apply(event);
+        // The answers of a poll come from different moments.
+        if (observation == null) {
+            checks.apply(event);
+        }
     }
 
     boolean hasLinkFaults() {
@@ -99,8 +113,10 @@ final class DiagnosticsFold implements Copyable {
                         causes.obstacles(),
                         creation.view(),
                         List.copyOf(tables.values()),
-                        usage.view(refusals, settings.ofBrokers(), nowMs));
-        if (now.quorum() != view.quorum()
+                        usage.view(refusals, settings.ofBrokers(), nowMs),
+                        observation);
+        if (now.observation() != view.observation()
+                || now.quorum() != view.quorum()
                 || now.changes() != view.changes()
                 || now.rights() != view.rights()
                 || now.checks() != view.checks()
@@ -113,5 +129,17 @@ final class DiagnosticsFold implements Copyable {
             view = now;
         }
         return view;
+    }
+
+    /// Old commits beside new log ends would look like a growing lag.
+    private List<GroupView> currentGroups() {
+        Observation seen = observation;
+        return seen == null
+                ? groups.view()
+                : groups.view().stream()
+                        .filter(each ->
+                                seen.poll().continues()
+                                        && !seen.silentGroups().containsKey(each.name()))
+                        .toList();
     }
 }

@@ -60,7 +60,8 @@ public final class Projector implements Copyable {
     private final GroupsFold groups = new GroupsFold(activity, topics, runs);
     private final TransactionsFold transactions = new TransactionsFold(activity);
     private final UsageFold usage = new UsageFold(clients, topics, groups);
-    private final DiagnosticsFold diagnostics = new DiagnosticsFold(topics, groups, usage);
+    private final DiagnosticsFold diagnostics =
+            new DiagnosticsFold(topics, groups, usage, activity);
     private final ClientMetadataFold clientMetadata = new ClientMetadataFold(topics, groups);
     private final RefusalsFold refusals = new RefusalsFold();
     private @Nullable Refusal newestRefusal;
@@ -125,6 +126,10 @@ public final class Projector implements Copyable {
 
     private void fold(Event event) {
         switch (event) {
+            case Event.ClusterObserved e -> {
+                activity.takeOnlyObserved();
+                nodes.observed(e);
+            }
             case Event.TimeChanged e -> traffic.timeChanged(e);
             case Event.DateChanged e -> traffic.dateChanged(e);
             case Event.NodeStarted e -> {

@@ -60,6 +60,11 @@ public final class LiveRun implements Run, AutoCloseable {
         return new LiveRun(Cluster.start(config, hub), timings, true);
     }
 
+    /// A run on a cluster that has started. It closes that cluster.
+    public static LiveRun on(Cluster cluster, TimingPreset timings) {
+        return new LiveRun(cluster, timings, false);
+    }
+
     /// Starts a second run with this run's time. Each later action of [#executor] reaches both, and
     /// both end together. Call it once, before the first action.
     ///

@@ -1,6 +1,5 @@
 package dev.vitrine.ui;
 
-import java.util.stream.Stream;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.run.saved.KeptClusters;
@@ -13,6 +12,7 @@ import dev.vitrine.ui.theme.LiveText;
 
 import javafx.beans.binding.Bindings;
 import javafx.fxml.FXML;
+import javafx.scene.Node;
 import javafx.scene.control.Menu;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
@@ -20,6 +20,7 @@ import javafx.scene.control.MenuItem;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// The menu *My cluster*, as `cluster-menu.fxml` lists it.
 @SuppressWarnings("NullAway.Init")
@@ -30,13 +31,17 @@ final class ClusterMenu {
     @FXML private Menu deleting;
     @FXML private MenuItem save;
     @FXML private MenuItem open;
+    @FXML private MenuItem watch;
     @FXML private MenuItem timings;
-    private final MyClusters clusters; private final Consumer<StartingPoint> start;
+    private final MyClusters clusters;
+    private final Consumer<StartingPoint> start;
 
     ClusterMenu(MyClusters clusters, Overlays overlays, Consumer<StartingPoint> start) {
         this.clusters = clusters;
         Fxml.load("cluster-menu.fxml", this);
-        this.start = start; fresh.getItems().setAll(startingPoints());save.setOnAction(_ -> clusters.save());
+        this.start = start;
+        fresh.getItems().setAll(startingPoints());
+        save.setOnAction(_ -> clusters.save());
         open.setOnAction(_ -> clusters.open());
         timings.setOnAction(_ -> overlays.showTimings());
         list(continuing, clusters::continueWith);
@@ -59,20 +64,34 @@ final class ClusterMenu {
     }
 
     /// @param ofRun the last items
-    void fill(TopBar bar, List<MenuItem> ofRun, CurrentSession current) { MenuButton button = bar.clusterMenu(); bar.setStartingPoints(this::startingPoints);
+    void fill(TopBar bar, List<MenuItem> ofRun, CurrentSession current, Consumer<Node> watching) {
+        watch.setOnAction(_ -> watching.accept(bar.clusterMenu()));
+        MenuButton button = bar.clusterMenu();
+        bar.setStartingPoints(this::startingPoints);
         List<MenuItem> own = List.copyOf(all.getItems());
         all.getItems().clear();
         button.getItems().setAll(own);
         button.getItems().addAll(ofRun);
         button.setOnShowing(_ -> {
             Session running = current.session();
-            timings.setText(
-                    running == null
-                            ? say("Timings…")
-                            : say("%s timings", running.run().timings().word()) + "…");
+            save.setVisible(running != null);
+            timings.setVisible(running != null);
+            if (running != null) {
+                timings.setText(say("Timings: %s…", running.run().timings().word()));
+            }
             clusters.list();
         });
     }
 
-private List<MenuItem> startingPoints() { return Stream.of(StartingPoint.values()).map(each -> { MenuItem item = new MenuItem(); LiveText.keep(item.textProperty(), each::title); item.setId("new-cluster-" + each.id()); item.setOnAction(_ -> start.accept(each)); return item; }).toList(); }
+    private List<MenuItem> startingPoints() {
+        return Stream.of(StartingPoint.values())
+                .map(each -> {
+                    MenuItem item = new MenuItem();
+                    LiveText.keep(item.textProperty(), each::title);
+                    item.setId("new-cluster-" + each.id());
+                    item.setOnAction(_ -> start.accept(each));
+                    return item;
+                })
+                .toList();
+    }
 }

@@ -124,10 +124,12 @@ final class NewsActions implements NewsBar.Actions {
             bar.show(
                     new NewsBar.State(
                             time,
-                            say(
-                                    all.isEmpty()
-                                            ? "No failover and no rebalance so far."
-                                            : "No problem is known."),
+                            snapshot.isWatched()
+                                    ? say(Headline.ofWatched(snapshot))
+                                    : say(
+                                            all.isEmpty()
+                                                    ? "No failover and no rebalance so far."
+                                                    : "No problem is known."),
                             "",
                             false,
                             false,
@@ -182,7 +184,7 @@ final class NewsActions implements NewsBar.Actions {
 
     private Optional<Catalogue.Entry> lesson() {
         Catalogue all = lessons.catalogueProperty().get();
-        return all == null || headline == null
+        return all == null || headline == null || view.model().snapshot().isWatched()
                 ? Optional.empty()
                 : all.find(NewsLessons.idFor(headline));
     }

@@ -35,7 +35,10 @@ final class StageChoice {
         view.layout().choose(preferences.level());
         topics.set(preferences.showsTopics());
         topics.subscribe((_, now) -> preferences.showTopics(now));
-        hasChoice = Bindings.not(teaches).and(view.showsSidesProperty().not());
+        hasChoice =
+                Bindings.not(teaches)
+                        .and(view.showsSidesProperty().not())
+                        .and(view.watchedProperty().not());
         showsTopics = topics.and(hasChoice);
         showsTopics.subscribe(view::showTopics);
     }

@@ -1,7 +1,5 @@
 package dev.vitrine.ui;
 
-import javafx.scene.control.ContextMenu;
-import javafx.geometry.Side;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.projection.snapshot.Snapshot;
@@ -19,9 +17,11 @@ import dev.vitrine.ui.theme.Styles;
 
 import javafx.css.PseudoClass;
 import javafx.fxml.FXML;
+import javafx.geometry.Side;
 import javafx.scene.Group;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.control.ContextMenu;
 import javafx.scene.control.CustomMenuItem;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
@@ -83,7 +83,8 @@ final class TopBar implements RunTitle {
     private ClusterStatus status = ClusterStatus.NOTHING;
     private boolean controllerAway;
     private String undone = "";
-    private String back = ""; private Supplier<List<MenuItem>> startingPoints = List::of;
+    private String back = "";
+    private Supplier<List<MenuItem>> startingPoints = List::of;
     private Runnable onViolated = () -> {};
     private Consumer<ClusterStatus.Trouble> onTrouble = _ -> {};
     private Consumer<String> copied = _ -> {};
@@ -212,10 +213,17 @@ final class TopBar implements RunTitle {
 
     // ---- what can be added ---------------------------------------------------------------------
 
-/// Opens a menu with only the starting points.
-void offerNewCluster() { if (lessons.isVisible()) { new ContextMenu(startingPoints.get().toArray(MenuItem[]::new)).show(cluster, Side.BOTTOM, 0, 0); } }
+    /// Opens a menu with only the starting points.
+    void offerNewCluster() {
+        if (lessons.isVisible()) {
+            new ContextMenu(startingPoints.get().toArray(MenuItem[]::new))
+                    .show(cluster, Side.BOTTOM, 0, 0);
+        }
+    }
 
-void setStartingPoints(Supplier<List<MenuItem>> items) { startingPoints = items; }
+    void setStartingPoints(Supplier<List<MenuItem>> items) {
+        startingPoints = items;
+    }
 
     void onAddBroker(Runnable action) {
         addBroker.setOnAction(event -> action.run());
@@ -364,5 +372,12 @@ void setStartingPoints(Supplier<List<MenuItem>> items) { startingPoints = items;
             Clipboard.getSystemClipboard().setContent(Map.of(DataFormat.PLAIN_TEXT, text));
             copied.accept(say("Copied: %s", text));
         }
+    }
+
+    void setWatched(boolean isWatched) {
+        PanelParts.show(add, !isWatched);
+        PanelParts.show(undo, !isWatched);
+        bootstrap.setVisible(!isWatched);
+        row.fit();
     }
 }

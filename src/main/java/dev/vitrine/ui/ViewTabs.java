@@ -163,4 +163,9 @@ final class ViewTabs {
     void forgetWhy() {
         why.askOfSelection();
     }
+
+    /// The other views need the inside of brokers.
+    void setWatched(boolean isWatched) {
+        drawer.offer(id -> !isWatched || List.of(Drawer.STORY, "charts", why.id()).contains(id));
+    }
 }

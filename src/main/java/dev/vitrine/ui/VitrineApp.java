@@ -25,7 +25,7 @@ public final class VitrineApp extends Application {
                         WindowLauncher.library());
         window = opened;
         ScreenFit.onOpening(stage, Screen.getPrimary().getVisualBounds());
-        opened.open(stage);
+        opened.open(stage, WindowLauncher.first());
         WindowLauncher.shown();
     }
 

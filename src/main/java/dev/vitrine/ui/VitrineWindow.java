@@ -35,6 +35,7 @@ import dev.vitrine.ui.course.Sessions;
 import dev.vitrine.ui.course.StageRecordings;
 import dev.vitrine.ui.course.StartOptions;
 import dev.vitrine.ui.course.UserLessons;
+import dev.vitrine.ui.course.Watching;
 import dev.vitrine.ui.draw.DoubleClicks;
 import dev.vitrine.ui.export.Films;
 import dev.vitrine.ui.export.PictureExport;
@@ -64,7 +65,10 @@ import javafx.application.Platform;
 import javafx.scene.Scene;
 import javafx.stage.Stage;
 
+import org.jspecify.annotations.Nullable;
+
 import java.time.ZoneId;
+import java.util.function.Consumer;
 
 /// The main window. Creates all parts and connects them; no part knows it. Tests read the fields
 /// that are not private. All methods are for the JavaFX thread.
@@ -181,7 +185,11 @@ public final class VitrineWindow implements AutoCloseable {
         MyClusters clusters =
                 new MyClusters(choice, sessions, lessons, current, files, commands, notifications);
         new ClusterMenu(clusters, overlays, start -> lessons.newCluster(start, () -> {}))
-                .fill(bar, timeBar.runItems(), current);
+                .fill(
+                        bar,
+                        timeBar.runItems(),
+                        current,
+                        new Watching(sessions, lessons, popovers, files, commands)::ask);
         news = new NewsActions(view, sessions, lessons, tabs, offers, clusters);
         challenges = new Challenges(sessions, lesson, current, notifications, runFiles);
         comparisons = new Comparisons(lesson, overlays, exports, appearance);
@@ -304,6 +312,12 @@ public final class VitrineWindow implements AutoCloseable {
 
     private void connectParts() {
         view.setListener(follower);
+        view.watchedProperty()
+                .subscribe((_, isWatched) -> {
+                    bar.setWatched(isWatched);
+                    timeBar.setWatched(isWatched);
+                    tabs.setWatched(isWatched);
+                });
         regions.frame().visibleProperty().subscribe(view::setShown);
         regions.root()
                 .widthProperty()
@@ -459,10 +473,12 @@ public final class VitrineWindow implements AutoCloseable {
     }
 
     /// Shows the window and starts the cluster.
-    void open(Stage on) {
+    ///
+    /// @param first shows something else than the options say; null for nothing
+    void open(Stage on, @Nullable Consumer<Sessions> first) {
         FailureLog.installed().ifPresent(log -> FailureNotices.follow(log, regions.root()));
         new FirstRun(lessons, sessions, layout, runFiles, bar, preferences, course::show)
-                .start(options);
+                .start(options, first);
         regions.addFrameWhenShown();
         on.setOnCloseRequest(event -> {
             event.consume();

@@ -2,7 +2,10 @@ package dev.vitrine.ui;
 
 import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.live.EventHub;
 import dev.vitrine.run.ClusterSetup;
+import dev.vitrine.run.WatchedRun;
+import dev.vitrine.ui.course.Sessions;
 import dev.vitrine.ui.course.StartOptions;
 
 import javafx.application.Application;
@@ -10,6 +13,7 @@ import javafx.application.Application;
 import org.jspecify.annotations.Nullable;
 
 import java.nio.file.Path;
+import java.util.function.Consumer;
 
 /// Opens the window and returns when it is closed. JavaFX allows this once per process.
 public final class WindowLauncher {
@@ -20,6 +24,7 @@ public final class WindowLauncher {
     private static volatile Runnable onShown = () -> {};
 
     private static volatile boolean wasShown;
+    private static volatile @Nullable Consumer<Sessions> first;
 
     private WindowLauncher() {}
 
@@ -68,6 +73,17 @@ public final class WindowLauncher {
     public static void open(
             Path lesson, @Nullable TimingPreset timings, int slowdown, @Nullable String language) {
         launch(StartOptions.ofLesson(lesson, timings, slowdown, language));
+    }
+
+    /// @param hub gets the events of the run
+    public static void watch(WatchedRun run, EventHub hub) {
+        first = sessions -> sessions.watch(run, hub);
+        explore();
+    }
+
+    /// What replaces the first free play; null for nothing.
+    static @Nullable Consumer<Sessions> first() {
+        return first;
     }
 
     /// Opens the window with anything else.

@@ -110,7 +110,8 @@ final class TextsTest {
                         "setup",
                         "picture",
                         "ui",
-                        "run")) {
+                        "run",
+                        "watch")) {
             add(texts, SourceTexts.in(CODE.resolve(folder)));
         }
         FxmlTexts.read().translatable().forEach(texts::putIfAbsent);

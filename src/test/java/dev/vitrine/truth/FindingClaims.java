@@ -317,6 +317,10 @@ final class FindingClaims {
     }
 
     private static void exempt(Claims claims) {
+        Stream.of("NOT_WATCHED", "NO_ANSWER", "SEEN_UNHEALTHY", "NOT_VISIBLE")
+                .forEach(each ->
+                        claims.exempt.put(
+                                "finding " + each, "only a watched cluster has it; see WatchTest"));
         Stream.of("WAITS", "STATE")
                 .forEach(each ->
                         claims.exempt.put("finding " + each, "CauseClaims checks its forms"));

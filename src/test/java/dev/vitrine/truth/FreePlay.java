@@ -1,6 +1,5 @@
 package dev.vitrine.truth;
 
-import dev.vitrine.ui.offer.Offers;
 import dev.vitrine.event.Event;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.lesson.TimingPreset;
@@ -17,6 +16,7 @@ import dev.vitrine.run.ClusterSetup;
 import dev.vitrine.run.LiveRun;
 import dev.vitrine.run.action.ActionExecutor;
 import dev.vitrine.ui.model.StartingPoint;
+import dev.vitrine.ui.offer.Offers;
 import dev.vitrine.ui.run.StillRecords;
 import dev.vitrine.workload.Auditor;
 import dev.vitrine.workload.Workload;

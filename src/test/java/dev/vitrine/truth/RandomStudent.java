@@ -1,12 +1,12 @@
 package dev.vitrine.truth;
 
-import dev.vitrine.projection.snapshot.Snapshot;
-import dev.vitrine.ui.offer.Offers;
-import dev.vitrine.projection.snapshot.Subject;
-import dev.vitrine.lesson.file.LessonWriter;
 import dev.vitrine.lesson.Action;
+import dev.vitrine.lesson.file.LessonWriter;
 import dev.vitrine.live.NodeStatus;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.offer.Offer;
+import dev.vitrine.ui.offer.Offers;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package dev.vitrine.ui;
 
-import dev.vitrine.ui.panel.OfferMenu;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.Sweep;
@@ -10,6 +9,7 @@ import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.panel.OfferMenu;
 
 import javafx.scene.Node;
 import javafx.scene.control.Spinner;

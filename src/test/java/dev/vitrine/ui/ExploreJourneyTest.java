@@ -99,7 +99,6 @@ final class ExploreJourneyTest {
                 open.click("#tab-" + tab);
             }
 
-            
             open.click("#new-cluster-empty");
             open.agreeToDiscard();
             awaitEmpty(open);
@@ -237,7 +236,6 @@ final class ExploreJourneyTest {
         open.robot.press(KeyCode.SHORTCUT).type(KeyCode.Z).release(KeyCode.SHORTCUT);
     }
 
-
     private static void addByKeys(OpenWindow open, int item) {
         open.robot.type(KeyCode.ESCAPE);
         for (int i = 0;
@@ -251,9 +249,11 @@ final class ExploreJourneyTest {
                 i++) {
             open.robot.type(KeyCode.F6);
         }
-        tabTo(open, "add");open.robot.type(KeyCode.DOWN, item).type(KeyCode.ENTER);}
+        tabTo(open, "add");
+        open.robot.type(KeyCode.DOWN, item).type(KeyCode.ENTER);
+    }
 
-/// Moves the focus to a control, and presses it.
+    /// Moves the focus to a control, and presses it.
     private static void tabTo(OpenWindow open, String id) {
         Await.until(id, () -> open.has("#" + id));
         Callable<Boolean> isThere =

@@ -1,9 +1,5 @@
 package dev.vitrine.ui;
 
-import javafx.scene.input.KeyCode;
-import dev.vitrine.ui.panel.OfferMenu;
-import javafx.geometry.Point2D;
-import javafx.scene.image.WritableImage;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.common.WindowPreferences.Look;
@@ -11,11 +7,15 @@ import dev.vitrine.ui.course.StartOptions;
 import dev.vitrine.ui.draw.Picture;
 import dev.vitrine.ui.gallery.Exhibit;
 import dev.vitrine.ui.gallery.Exhibits;
+import dev.vitrine.ui.panel.OfferMenu;
 import dev.vitrine.ui.theme.Theme;
 
 import javafx.application.Platform;
+import javafx.geometry.Point2D;
 import javafx.scene.control.Labeled;
 import javafx.scene.image.Image;
+import javafx.scene.image.WritableImage;
+import javafx.scene.input.KeyCode;
 import javafx.stage.Window;
 
 import java.io.IOException;
@@ -73,17 +73,20 @@ final class ManualPictures {
             open.click("#course-explore");
             Await.until("the orders", () -> open.hasElement("replica-orders-2@3"));
             letRun(window, FILLING_MS);
-open.offer("replica-orders-0@2"); open.robot.moveTo("#offered-lead");
-write("menu", Fx.on(() -> withMenu(window))); open.robot.type(KeyCode.ESCAPE, KeyCode.ESCAPE);
+            open.offer("replica-orders-0@2");
+            open.robot.moveTo("#offered-lead");
+            write("menu", Fx.on(() -> withMenu(window)));
+            open.robot.type(KeyCode.ESCAPE, KeyCode.ESCAPE);
             open.click(window.stage(), "kill-2");
             open.robot.moveTo(0, 0);
             Await.until(
                     "the failover",
                     () -> ((Labeled) open.node("#news-text")).getText().contains("now leads"));
             write("explore", picture(window, 1_366, 768));
-            } }
+        }
+    }
 
-private static Image picture(WindowParts window, int width, int height) {
+    private static Image picture(WindowParts window, int width, int height) {
         Fx.on(() -> {
             Window frame = window.scene().getWindow();
             frame.setWidth(width);
@@ -103,9 +106,25 @@ private static Image picture(WindowParts window, int width, int height) {
         Picture.write(picture, FOLDER.resolve(name + ".png"));
     }
 
-/// A menu is a window of its own.
-private static Image withMenu(WindowParts window) { WritableImage all = window.scene().snapshot(null);
-Window menu = Window.getWindows().stream().filter(OfferMenu.class::isInstance).findFirst().orElseThrow();
-Image its = menu.getScene().snapshot(null); Point2D at = window.scene().getRoot().screenToLocal(menu.getX(), menu.getY());
-all.getPixelWriter().setPixels((int) at.getX(), (int) at.getY(), (int) its.getWidth(), (int) its.getHeight(), its.getPixelReader(), 0, 0); return all; }
+    /// A menu is a window of its own.
+    private static Image withMenu(WindowParts window) {
+        WritableImage all = window.scene().snapshot(null);
+        Window menu =
+                Window.getWindows().stream()
+                        .filter(OfferMenu.class::isInstance)
+                        .findFirst()
+                        .orElseThrow();
+        Image its = menu.getScene().snapshot(null);
+        Point2D at = window.scene().getRoot().screenToLocal(menu.getX(), menu.getY());
+        all.getPixelWriter()
+                .setPixels(
+                        (int) at.getX(),
+                        (int) at.getY(),
+                        (int) its.getWidth(),
+                        (int) its.getHeight(),
+                        its.getPixelReader(),
+                        0,
+                        0);
+        return all;
+    }
 }

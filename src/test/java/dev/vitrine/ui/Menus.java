@@ -1,14 +1,14 @@
 package dev.vitrine.ui;
 
-import javafx.scene.control.MenuItem;
-import java.util.Objects;
-import javafx.scene.control.MenuButton;
-import java.util.stream.Stream;
-import javafx.scene.control.Menu;
 import javafx.scene.Node;
 import javafx.scene.Scene;
+import javafx.scene.control.Menu;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
 
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /// Finds the items of menus that are closed. On the JavaFX thread.
 final class Menus {

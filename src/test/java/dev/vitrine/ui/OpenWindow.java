@@ -1,8 +1,8 @@
 package dev.vitrine.ui;
 
-import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;

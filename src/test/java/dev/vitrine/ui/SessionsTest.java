@@ -1,6 +1,5 @@
 package dev.vitrine.ui;
 
-import dev.vitrine.ui.panel.AddressButton;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.env.SecondListener;
@@ -11,6 +10,7 @@ import dev.vitrine.live.FreePorts;
 import dev.vitrine.live.WebBrowser;
 import dev.vitrine.run.ClusterSetup;
 import dev.vitrine.ui.course.StartOptions;
+import dev.vitrine.ui.panel.AddressButton;
 import dev.vitrine.ui.run.Session;
 
 import org.junit.jupiter.api.Tag;

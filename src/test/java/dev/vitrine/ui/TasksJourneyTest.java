@@ -1,42 +1,44 @@
 package dev.vitrine.ui;
 
-import dev.vitrine.projection.snapshot.Snapshot;
-import dev.vitrine.projection.snapshot.Subject;
-import dev.vitrine.run.saved.ClusterFile;
-import java.util.function.Predicate;
-import javafx.scene.input.KeyCode;
-import org.junit.jupiter.api.AfterEach;
-import dev.vitrine.workload.Workload;
-import javafx.scene.control.Slider;
-import java.util.stream.Stream;
-import javafx.scene.Parent;
-import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
-import dev.vitrine.projection.snapshot.Snapshot.GroupView;
-import org.junit.jupiter.api.Test;
-import dev.vitrine.run.saved.KeptClusters;
-import dev.vitrine.ui.draw.DrawingView;
-import javafx.scene.control.ButtonBase;
-import java.util.ArrayList;
-import org.junit.jupiter.api.Tag;
-import java.util.Optional;
-import dev.vitrine.ui.common.WindowPreferences;
-import dev.vitrine.picture.shapes.Box;
-import java.util.concurrent.Callable;
-import org.junit.jupiter.api.io.TempDir;
-import dev.vitrine.Sweep;
-import org.junit.jupiter.api.BeforeEach;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.projection.snapshot.GroupState;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.projection.snapshot.Snapshot.GroupView;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.run.saved.ClusterFile;
+import dev.vitrine.run.saved.KeptClusters;
+import dev.vitrine.ui.common.WindowPreferences;
+import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.run.Session;
+import dev.vitrine.workload.Workload;
 
 import javafx.scene.Node;
+import javafx.scene.Parent;
 import javafx.scene.control.Button;
+import javafx.scene.control.ButtonBase;
 import javafx.scene.control.Label;
+import javafx.scene.control.Slider;
+import javafx.scene.input.KeyCode;
 import javafx.stage.Window;
 
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// A student does the ordinary tasks of free play by mouse, and five of them by keyboard.
 @Tag("slow")
@@ -317,14 +319,14 @@ final class TasksJourneyTest {
         assertThat(open.shown().partitionsOfUsers()).hasSize(30);
         open.click("#picture-topics");
         until(
-                "the rate of orders",
+                "records only in orders",
                 _ ->
-                        open.window().stage().drawing().labels().stream()
-                                .anyMatch(each ->
-                                        each.text()
-                                                .matches(
-                                                        ".*[1-9] ?(rec/s|records? a"
-                                                                + " second|/s).*")));
+                        open.window().stage().drawing().elements().stream()
+                                .filter(each -> each.role() == DrawnElement.Role.RECORD)
+                                .map(each -> each.id().contains("orders"))
+                                .distinct()
+                                .toList()
+                                .equals(List.of(true)));
     }
 
     @Test

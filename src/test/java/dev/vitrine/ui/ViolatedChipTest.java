@@ -1,6 +1,5 @@
 package dev.vitrine.ui;
 
-import javafx.scene.control.MenuButton;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.ui.common.WindowPreferences;
@@ -9,6 +8,7 @@ import dev.vitrine.ui.gallery.Exhibits;
 
 import javafx.scene.AccessibleRole;
 import javafx.scene.Parent;
+import javafx.scene.control.MenuButton;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,8 +1,8 @@
 package dev.vitrine.ui;
 
-import dev.vitrine.picture.StageLayout;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.live.EventHub;
+import dev.vitrine.picture.StageLayout;
 import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.ui.common.Appearance;
@@ -48,7 +48,7 @@ final class WindowParts implements AutoCloseable {
     /// Shows the window and starts the cluster.
     void open(Stage on) {
         on.setUserData(this);
-        window.open(on);
+        window.open(on, null);
     }
 
     /// Shows the events of a hub, without a cluster for commands.

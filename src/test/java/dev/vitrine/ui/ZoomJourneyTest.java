@@ -1,9 +1,9 @@
 package dev.vitrine.ui;
 
-import dev.vitrine.picture.StageLayout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.Sweep;
+import dev.vitrine.picture.StageLayout;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.ui.model.Forms;

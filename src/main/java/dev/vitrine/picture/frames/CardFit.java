@@ -58,7 +58,9 @@ public record CardFit(
         int partitions = scene.rowsOfChapter();
         if (!scene.options().isLesson()) {
             return scene.opened() == null
-                    && (partitions != 1 || scene.brokers().size() >= MANY_BROKERS);
+                    && (partitions != 1
+                            || scene.snapshot().isWatched()
+                            || scene.brokers().size() >= MANY_BROKERS);
         }
         Outlook outlook = scene.outlook();
         return chosen == null

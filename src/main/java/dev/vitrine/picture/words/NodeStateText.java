@@ -17,6 +17,7 @@ public final class NodeStateText {
             case STOPPING -> say("stopping");
             case STOPPED -> say("stopped");
             case KILLED -> say("killed");
+            case UNREACHABLE -> say("no answer");
             case POWER_LOST -> say("power lost");
             case DISK_FAILED -> say("disk failed");
             case FAILED -> say("failed");

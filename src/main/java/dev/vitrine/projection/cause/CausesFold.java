@@ -1,6 +1,7 @@
 package dev.vitrine.projection.cause;
 
 import dev.vitrine.event.Event;
+import dev.vitrine.projection.fold.ActivityLog;
 import dev.vitrine.projection.fold.SettingsFold;
 import dev.vitrine.projection.snapshot.ClusterChange;
 import dev.vitrine.projection.snapshot.Copyable;
@@ -23,6 +24,7 @@ public final class CausesFold implements Copyable {
     private final ReplicaCauses replicas = new ReplicaCauses(changes, nodes);
     private final GroupCauses groups = new GroupCauses(changes);
     private final TransactionCauses transactions = new TransactionCauses(changes);
+    private final ObservedChanges observed = new ObservedChanges(changes);
     private final ErrorCauses errors;
     private final ObstaclesFold obstacles;
     private final TimeoutsFold timeouts;
@@ -46,6 +48,11 @@ public final class CausesFold implements Copyable {
     /// The newest change of that key, [ClusterChange#UNKNOWN] when there is none.
     public long newest(ChangeKey key) {
         return changes.newest(key);
+    }
+
+    /// For a cluster that is watched, in place of [#apply].
+    public void observed(Event event, ActivityLog activity) {
+        observed.apply(event, activity);
     }
 
     public void apply(Event event) {

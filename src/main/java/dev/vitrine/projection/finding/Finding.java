@@ -34,6 +34,8 @@ public record Finding(
 
     /// The most serious one first.
     public enum Kind {
+        NOT_WATCHED(Level.PROBLEM, ""),
+        NO_ANSWER(Level.PROBLEM, ""),
         ALL_DOWN(Level.PROBLEM, "kill-the-leader"),
         NO_MAJORITY(Level.PROBLEM, "quorum"),
         LEADER_DOWN(Level.PROBLEM, "kill-the-leader"),
@@ -57,6 +59,7 @@ public record Finding(
         COMMIT_BEYOND_END(Level.PROBLEM, "read-again"),
         SAME_PARTITIONS(Level.PROBLEM, "four-cooks"),
         LAG_GROWS(Level.PROBLEM, "lag-grows"),
+        SEEN_UNHEALTHY(Level.PROBLEM, ""),
         THROTTLED(Level.PROBLEM, "noisy-neighbour"),
         REBALANCING(Level.REMARK, "four-cooks"),
         HELD_BACK(Level.REMARK, "open-transaction"),
@@ -76,6 +79,7 @@ public record Finding(
         OPEN_SEGMENT(Level.REMARK, "compaction"),
         NO_REPLICAS(Level.REMARK, "moving-partitions"),
         PAUSED(Level.REMARK, "lag-grows"),
+        NOT_VISIBLE(Level.REMARK, ""),
         CONNECTED_TO_PAUSED(Level.DETAIL, ""),
         RECORDS_FAILED(Level.DETAIL, ""),
         ASKED_AND_LEFT(Level.DETAIL, "batching"),

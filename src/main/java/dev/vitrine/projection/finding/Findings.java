@@ -4,6 +4,7 @@ import static dev.vitrine.projection.wait.PartitionWaits.subject;
 
 import dev.vitrine.projection.finding.Finding.Kind;
 import dev.vitrine.projection.snapshot.Incident;
+import dev.vitrine.projection.snapshot.Observation;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.projection.snapshot.Subject;
@@ -30,6 +31,12 @@ public final class Findings {
     private Findings(Snapshot now) {
         this.now = now;
         waits = new Waits(now);
+        Observation seen = now.diagnostics().observation();
+        if (seen != null) {
+            ofCluster = List.of();
+            all = new WatchedFindings(now, seen).find();
+            return;
+        }
         ofCluster = new ClusterFindings(now, waits).find().toList();
         all =
                 Stream.of(
@@ -72,7 +79,7 @@ public final class Findings {
     /// The findings about one thing, and then why it waits or what it does.
     public List<Finding> about(Subject subject) {
         Subject asked = subject instanceof Subject.OfMember member ? clientOf(member) : subject;
-        List<Wait> states = waits.of(asked);
+        List<Wait> states = now.isWatched() ? List.of() : waits.of(asked);
         List<Finding> found = new ArrayList<>();
         for (Finding each : all) {
             if (each.concerns(asked) && (states.isEmpty() || !ofCluster.contains(each))) {

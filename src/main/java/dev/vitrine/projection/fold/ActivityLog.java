@@ -13,7 +13,20 @@ import java.util.List;
 public final class ActivityLog implements Copyable {
     private final RingBuffer<ActivityLine> lines = new RingBuffer<>(SnapshotLimits.ACTIVITY_MAX);
 
+    private boolean isWatched;
+
+    /// The usual lines say that something happened just now, and why. A poll knows neither.
+    public void takeOnlyObserved() {
+        isWatched = true;
+    }
+
     public void emit(long atMs, Severity severity, Subject about, Message words) {
+        if (!isWatched) {
+            observed(atMs, severity, about, words);
+        }
+    }
+
+    public void observed(long atMs, Severity severity, Subject about, Message words) {
         lines.add(new ActivityLine(lines.nextSeq(), atMs, severity, words, about));
     }
 

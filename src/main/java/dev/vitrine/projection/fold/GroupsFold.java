@@ -510,7 +510,10 @@ public final class GroupsFold implements Copyable {
             } else if (partition != null) {
                 long end = partition.highWatermark();
                 long committed = group.committed.getOrDefault(id, Lag.UNKNOWN);
-                long lag = lag(end, committed);
+                long lag =
+                        partition.logs().isEmpty() && committed > 0
+                                ? Lag.UNKNOWN
+                                : lag(end, committed);
                 lags.add(new Lag(id, committed, end, lag, owners.getOrDefault(id, "")));
             }
         }

@@ -44,6 +44,9 @@ public final class NodesFold implements Copyable {
     private List<NodeView> view = List.of();
     private boolean changed;
 
+    /// 0 unless the cluster is watched.
+    private long polledAtMs;
+
     public NodesFold(ActivityLog activity) {
         this.activity = activity;
     }
@@ -73,6 +76,46 @@ public final class NodesFold implements Copyable {
                 Severity.GOOD,
                 new Subject.OfNode(event.node()),
                 Message.of(before == null ? "%s started" : "%s is back", text(event.node())));
+    }
+
+    /// A broker that does not answer has that state since its last answer.
+    public void observed(Event.ClusterObserved poll) {
+        changed |=
+                nodes.keySet()
+                        .retainAll(poll.brokers().stream().map(Event.SeenBroker::id).toList());
+        for (Event.SeenBroker each : poll.brokers()) {
+            NodeView before = nodes.get(each.id());
+            NodeState state = each.answers() ? NodeState.RUNNING : NodeState.UNREACHABLE;
+            long sinceMs =
+                    before == null
+                            ? poll.atMs()
+                            : before.state() == state ? before.sinceMs() : polledAtMs;
+            NodeView now =
+                    new NodeView(
+                            each.id(),
+                            state,
+                            sinceMs,
+                            true,
+                            false,
+                            each.port(),
+                            each.port(),
+                            0,
+                            each.rack(),
+                            !each.listed(),
+                            QuorumRole.UNATTACHED,
+                            0,
+                            "",
+                            NodeFaults.NONE);
+            if (!now.equals(before)) {
+                put(now);
+            }
+        }
+        controller = new Controller(poll.controller(), poll.controllerEpoch());
+        polledAtMs = poll.atMs();
+    }
+
+    boolean isWatched() {
+        return polledAtMs != 0;
     }
 
     public void paused(Event.NodePaused event) {

@@ -130,6 +130,11 @@ final class PartitionFold implements Copyable {
         return hasNeverLed ? past.formerLeader() : new FormerLeader(node.id(), node.isUp());
     }
 
+    /// Between two polls there may have been other leaders and ISRs.
+    void forgetPast() {
+        past = PartitionPast.NONE;
+    }
+
     void isrProposed(Event.IsrProposed event) {
         proposedIsr = List.copyOf(event.isr());
     }

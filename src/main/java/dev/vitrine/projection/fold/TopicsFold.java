@@ -65,7 +65,8 @@ public final class TopicsFold implements Copyable {
     }
 
     public void topicCreated(Event.TopicCreated event) {
-        if (deletedIds.contains(event.topicId())) {
+        // A watched topic comes back when its user gets the right to see it again.
+        if (deletedIds.contains(event.topicId()) && !nodes.isWatched()) {
             return;
         }
         Topic topic = topics.get(event.topic());
@@ -180,6 +181,9 @@ public final class TopicsFold implements Copyable {
             leaderChanges++;
         }
         partition.changed(event, nodes.node(partition.leader()), activity);
+        if (nodes.isWatched()) {
+            partition.forgetPast();
+        }
         touch(topic, partition);
     }
 

@@ -44,6 +44,13 @@ public final class IncidentsFold implements Copyable {
     /// Applies the events of nodes, and those of groups unless they are outdated.
     public void apply(Event event, boolean outdated) {
         switch (event) {
+            case Event.ClusterObserved e -> {
+                wasWhole = true;
+                down.clear();
+                e.brokers().stream()
+                        .filter(each -> !each.answers())
+                        .forEach(each -> down.add(each.id()));
+            }
             case Event.NodeStarted e -> {
                 if (e.broker()) {
                     brokers.add(e.node());
@@ -74,7 +81,8 @@ public final class IncidentsFold implements Copyable {
 
     /// Whether an event may have changed which brokers and partitions are healthy.
     public static boolean isAboutCluster(Event event) {
-        return event instanceof Event.MetadataApplied
+        return event instanceof Event.ClusterObserved
+                || event instanceof Event.MetadataApplied
                 || event instanceof Event.BrokerUnregistered
                 || event instanceof Event.NodeStarted
                 || event instanceof Event.NodeEnded;

@@ -65,6 +65,10 @@ public final class MetricsFold implements Copyable {
     private final Deque<Long> unclean = new ArrayDeque<>();
     private final Map<String, Double> before = new HashMap<>();
     private final Map<String, Long> changedBy = new HashMap<>();
+
+    /// A poll does not see the brokers' metrics.
+    private boolean isWatched;
+
     private long requests;
     private long requestsAtSecond;
     private long requestsPerSecond;
@@ -109,6 +113,7 @@ public final class MetricsFold implements Copyable {
             note(inputs(controller, nowMs, largestLags()));
         }
         switch (event) {
+            case Event.ClusterObserved _ -> isWatched = true;
             case Event.PartitionChanged e -> changed(e);
             case Event.TopicCreated e -> withNewSettings.add(e.topic());
             case Event.ConfigChanged _, Event.NodeConfigured _ ->
@@ -236,7 +241,10 @@ public final class MetricsFold implements Copyable {
         Inputs now = inputs(controller, nowMs, largestLags());
         if (!now.equals(viewed)) {
             viewed = now;
-            List<Metric> strip = values(now).stream().map(each -> each.metric(changedBy)).toList();
+            List<Metric> strip =
+                    isWatched
+                            ? List.of()
+                            : values(now).stream().map(each -> each.metric(changedBy)).toList();
             Metrics next = new Metrics(strip, seconds.seconds(), seconds.spans());
             view = next.equals(view) ? view : next;
         }

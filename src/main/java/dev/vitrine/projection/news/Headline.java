@@ -55,6 +55,14 @@ public record Headline(
         return new Headline(finding.evidence(), finding.advice(), null, finding, null);
     }
 
+    /// What to say about a watched cluster while nothing happens.
+    public static Message ofWatched(Snapshot now) {
+        return Message.of(
+                "Vitrine sees %s {broker|brokers}, %s {partition|partitions} and %s"
+                        + " {group|groups}.",
+                now.nodes().size(), now.partitions().size(), now.groups().size());
+    }
+
     public static Headline of(News news) {
         return new Headline(news.text(), Message.EMPTY, news, null, null);
     }
@@ -247,9 +255,10 @@ public record Headline(
     private static Message counted(Kind kind) {
         return Message.of(
                 switch (kind) {
-                    case UNCLEAN_LEADER, NO_LEADER, FAILOVER, PREFERRED_LEADER ->
+                    case UNCLEAN_LEADER, NO_LEADER, FAILOVER, PREFERRED_LEADER, SEEN_LEADER ->
                             "%s {change|changes} of a leader";
                     case IN_SYNC, REASSIGNMENT -> "%s {change|changes} of the in-sync replicas";
+                    case SEEN -> "%s {change|changes} of brokers, replicas or groups";
                     case REBALANCE -> "%s {rebalance|rebalances}";
                     case REFUSAL -> "%s {refusal|refusals}";
                     case LOSS -> "%s {loss|losses} of records";

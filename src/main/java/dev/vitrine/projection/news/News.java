@@ -29,7 +29,11 @@ public record News(Kind kind, Message text, List<ClusterChange> changes) {
         IN_SYNC(1),
         REASSIGNMENT(1),
         RETENTION(1),
-        COMPACTION(1);
+        COMPACTION(1),
+        /// A watched partition has another leader.
+        SEEN_LEADER(3),
+        /// Any other difference between two polls.
+        SEEN(1);
 
         private final int rank;
 

@@ -85,6 +85,19 @@ public final class NewsFeed {
     }
 
     private static @Nullable Draft draft(List<ClusterChange> changes, ClusterChange change) {
+        if (change.effect() instanceof ChangeEffect.Observed(String key)) {
+            return new Draft(
+                    change.kind() == ClusterChange.Kind.LEADER
+                            ? News.Kind.SEEN_LEADER
+                            : News.Kind.SEEN,
+                    key,
+                    all ->
+                            all.size() == 1 || PartitionNews.partitionOf(change) == null
+                                    ? change.message()
+                                    : Message.of(
+                                            "%s, and the same for %s more {partition|partitions}",
+                                            change.message(), all.size() - 1));
+        }
         TopicPartition id = PartitionNews.partitionOf(change);
         if (id != null) {
             return TopicsFold.isInternal(id.topic())

@@ -56,4 +56,9 @@ public sealed interface ChangeEffect {
 
     /// Records were lost that the cluster had acknowledged.
     record RecordsLost() implements ChangeEffect {}
+
+    /// Two polls of a watched cluster differ.
+    ///
+    /// @param key changes of one poll with the same key get one sentence
+    record Observed(String key) implements ChangeEffect {}
 }

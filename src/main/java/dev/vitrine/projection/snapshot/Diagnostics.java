@@ -2,6 +2,8 @@ package dev.vitrine.projection.snapshot;
 
 import dev.vitrine.event.Event;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.List;
 
 /// What an engineer looks at: the quorum, why something changed, invariants, metrics and incidents.
@@ -11,6 +13,7 @@ import java.util.List;
 /// @param incidents ordered by start: all open ones, and the newest [Incident#INCIDENTS_MAX] that
 ///   are over
 /// @param tables those in the databases of the clients, in the order of their creation
+/// @param observation null unless the cluster is watched from outside
 public record Diagnostics(
         QuorumStatus quorum,
         List<ClusterChange> changes,
@@ -21,7 +24,8 @@ public record Diagnostics(
         Obstacles obstacles,
         TopicCreation topicCreation,
         List<Event.TableChanged> tables,
-        Usage usage) {
+        Usage usage,
+        @Nullable Observation observation) {
     public static final Diagnostics EMPTY =
             new Diagnostics(
                     QuorumStatus.EMPTY,
@@ -33,7 +37,8 @@ public record Diagnostics(
                     Obstacles.NONE,
                     TopicCreation.NONE,
                     List.of(),
-                    Usage.NONE);
+                    Usage.NONE,
+                    null);
 
     public Diagnostics withTables(List<Event.TableChanged> others) {
         return new Diagnostics(
@@ -46,7 +51,8 @@ public record Diagnostics(
                 obstacles,
                 topicCreation,
                 others,
-                usage);
+                usage,
+                observation);
     }
 
     /// How many invariants are violated.

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// The cluster at one moment, computed from its events. Immutable; unchanged parts are shared with
 /// the previous snapshot.
@@ -224,7 +225,9 @@ public record Snapshot(
         KILLED,
         POWER_LOST,
         DISK_FAILED,
-        FAILED;
+        FAILED,
+        /// A watched broker does not answer. It may still run.
+        UNREACHABLE;
 
         /// Whether the process is there.
         public boolean isUp() {
@@ -959,6 +962,29 @@ public record Snapshot(
     public boolean hasMembers(String name) {
         GroupView group = group(name);
         return group != null && !group.members().isEmpty();
+    }
+
+    /// Whether the cluster is seen from outside. Then there are no clients, requests or causes.
+    public boolean isWatched() {
+        return diagnostics.observation() != null;
+    }
+
+    /// See [Observation#isInDoubt].
+    public boolean isInDoubt() {
+        Observation seen = diagnostics.observation();
+        return seen != null && seen.isInDoubt();
+    }
+
+    /// Where clients reach a broker.
+    public String addressOf(NodeView node) {
+        return Stream.ofNullable(diagnostics.observation())
+                        .flatMap(each -> each.poll().brokers().stream())
+                        .filter(each -> each.id() == node.id())
+                        .map(Event.SeenBroker::host)
+                        .findFirst()
+                        .orElse("127.0.0.1")
+                + ":"
+                + node.brokerPort();
     }
 
     public Usage usage() {

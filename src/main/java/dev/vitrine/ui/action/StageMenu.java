@@ -99,9 +99,13 @@ public final class StageMenu {
         actions.run(thing, id, anchorAt(placeOf(thing)));
     }
 
-    public void runWithoutQuestion(Subject thing, String id) { actions.offers().find(thing, id).ifPresent(offer -> actions.run(thing, offer.agreed(), anchor)); }
+    public void runWithoutQuestion(Subject thing, String id) {
+        actions.offers()
+                .find(thing, id)
+                .ifPresent(offer -> actions.run(thing, offer.agreed(), anchor));
+    }
 
-/// Tells the user if nothing is selected.
+    /// Tells the user if nothing is selected.
     private Optional<Subject> selected() {
         Subject thing = stage.selectionProperty().get();
         if (thing == null) {

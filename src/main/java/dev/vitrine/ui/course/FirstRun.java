@@ -6,8 +6,11 @@ import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.common.WindowPreferences.Layout;
 import dev.vitrine.ui.run.RunFiles;
 
+import org.jspecify.annotations.Nullable;
+
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /// Starts what the window opens with: a file, a lesson, the first screen or free play.
 public record FirstRun(
@@ -19,7 +22,7 @@ public record FirstRun(
         WindowPreferences preferences,
         Runnable showCourse) {
     /// Also stores the user's layout from now on, for the next start.
-    public void start(StartOptions options) {
+    public void start(StartOptions options, @Nullable Consumer<Sessions> instead) {
         lessons.begin();
         lessons.setCase(options.caseNumber());
         Path lesson = options.lesson();
@@ -30,7 +33,9 @@ public record FirstRun(
                         && options.welcomes()
                         && preferences.isFirstVisit()
                         && lessons.library().courseId().isEmpty();
-        if (run != null) {
+        if (instead != null) {
+            instead.accept(sessions);
+        } else if (run != null) {
             title.breadcrumb(() -> say("Opening %s …", run.getFileName()));
             files.open(run, sessions::playFreely);
         } else if (lesson != null ? !lessons.start(lesson, 1) : !welcomes(options)) {

@@ -15,6 +15,7 @@ import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.recording.Recording;
 import dev.vitrine.run.ClusterSetup;
 import dev.vitrine.run.RecordedRun;
+import dev.vitrine.run.WatchedRun;
 import dev.vitrine.run.action.ActionLog;
 import dev.vitrine.run.saved.ClusterPlan;
 import dev.vitrine.run.saved.KeptCluster;
@@ -78,6 +79,7 @@ public final class Sessions {
 
     private @Nullable LessonLayout lessonLayout;
     private @Nullable StepReview review;
+    private @Nullable WatchedRun watched;
 
     /// Null while no cluster runs, and for one whose data is kept.
     private @Nullable OwnChanges changes;
@@ -180,6 +182,23 @@ public final class Sessions {
         bar.breadcrumb(() ->
                 run.title().isEmpty() ? say("Recorded run") : say("Recorded run: %s", run.title()));
         commands.run(() -> sessionSwitch.end(none));
+    }
+
+    /// Ends the running cluster, and shows one that somebody else runs.
+    public void watch(WatchedRun run, EventHub hub) {
+        int none = leave();
+        notifications.progressEnded();
+        lessonModel.leave();
+        watched = run;
+        view.attach(hub, null);
+        view.show(run);
+        run.start(events -> events.forEach(hub));
+        bar.breadcrumb(() -> say("Watching %s", run.target().bootstrap()));
+        commands.run(() -> sessionSwitch.end(none));
+    }
+
+    Optional<WatchedRun> watched() {
+        return Optional.ofNullable(watched);
     }
 
     /// Ends the running cluster, and starts none.
@@ -471,6 +490,8 @@ public final class Sessions {
         if (hasWork()) {
             kept().ifPresent(folder -> folder.setWanted(true));
         }
+        watched().ifPresent(run -> commands.run(run::close));
+        watched = null;
         current.replace(null);
         if (lessonLayout != null) {
             lessonLayout.showOneCluster();

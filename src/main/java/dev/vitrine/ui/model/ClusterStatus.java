@@ -141,7 +141,10 @@ public record ClusterStatus(
     public static ClusterStatus of(Snapshot snapshot) {
         ClusterCounts counts = ClusterCounts.of(snapshot);
         long violated = snapshot.diagnostics().violated();
-        boolean hadController = snapshot.controller().epoch() > 0;
+        boolean hadController =
+                snapshot.isWatched()
+                        ? snapshot.controller().isKnown()
+                        : snapshot.controller().epoch() > 0;
         return new ClusterStatus(
                 Trouble.of(
                         violated,
@@ -151,10 +154,17 @@ public record ClusterStatus(
                 Trouble.of(
                                 counts.brokersDown(),
                                 say(
-                                        "%s of %s brokers down",
-                                        counts.brokersDown(), counts.brokers()),
-                                english("%s down"),
-                                say("Their processes are not running."))
+                                        snapshot.isWatched()
+                                                ? "no answer from %s of %s brokers"
+                                                : "%s of %s brokers down",
+                                        counts.brokersDown(),
+                                        counts.brokers()),
+                                english(snapshot.isWatched() ? "%s silent" : "%s down"),
+                                say(
+                                        snapshot.isWatched()
+                                                ? "They are down, or this computer cannot reach"
+                                                        + " them."
+                                                : "Their processes are not running."))
                         .since(snapshot, Incident.Kind.BROKERS_DOWN),
                 Trouble.of(
                                 counts.underReplicated(),

@@ -50,6 +50,8 @@ record Inspector(
     Inspection of(@Nullable Subject subject) {
         Inspection found =
                 switch (subject) {
+                    case Subject.OfNode(int node) when snapshot.isWatched() ->
+                            new WatchedInspector(snapshot, nowMs).broker(node);
                     case Subject.OfNode(int node) -> new NodeInspector(snapshot, nowMs).of(node);
                     case Subject.OfPartition(String topic, int partition) ->
                             partition(topic, partition);
@@ -65,6 +67,9 @@ record Inspector(
                     case Subject.OfCluster() -> null;
                     case null -> null;
                 };
+        if (snapshot.isWatched()) {
+            return found == null ? new WatchedInspector(snapshot, nowMs).cluster() : found;
+        }
         RightsInspector rights = new RightsInspector(snapshot);
         return found == null
                 ? rights.addTo(cluster(), null)
@@ -88,7 +93,9 @@ record Inspector(
     }
 
     private @Nullable Inspection partition(String topic, int partition) {
-        return new PartitionInspector(snapshot).of(topic, partition);
+        return snapshot.isWatched()
+                ? new WatchedInspector(snapshot, nowMs).partition(topic, partition)
+                : new PartitionInspector(snapshot).of(topic, partition);
     }
 
     private @Nullable Inspection topic(String name) {
@@ -148,7 +155,7 @@ record Inspector(
                                     group.protocol() == GroupProtocol.CONSUMER
                                             ? "Epoch"
                                             : "Generation"),
-                            Integer.toString(group.generation())));
+                            group.generation() < 0 ? "–" : Integer.toString(group.generation())));
         }
         details.add(Detail.of(say("Coordinator"), coordinator(group)));
         details.add(Detail.of(say("Members"), Integer.toString(group.members().size())));

@@ -26,7 +26,8 @@ public final class NewsLessons {
 
     static String idFor(News.Kind kind) {
         return switch (kind) {
-            case FAILOVER -> "kill-the-leader";
+            case SEEN -> "three-by-three";
+            case FAILOVER, SEEN_LEADER -> "kill-the-leader";
             case PREFERRED_LEADER -> "rolling-restart";
             case NO_LEADER, UNCLEAN_LEADER -> "unclean-election";
             case LOSS -> "acks-side-by-side";

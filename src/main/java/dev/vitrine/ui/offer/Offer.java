@@ -119,9 +119,13 @@ public record Offer(String id, String text, String refusal, String note, Effect 
     }
 
     /// The same without its question.
-public Offer agreed() { return effect instanceof Question(Effect then) ? new Offer(id, text, refusal, note, then) : this; }
+    public Offer agreed() {
+        return effect instanceof Question(Effect then)
+                ? new Offer(id, text, refusal, note, then)
+                : this;
+    }
 
-public boolean isPossible() {
+    public boolean isPossible() {
         return refusal.isEmpty();
     }
 

@@ -26,11 +26,19 @@ import java.util.stream.Stream;
 /// @param run has the settings of Vitrine's clients; null while no running cluster is shown
 public record Offers(Snapshot now, @Nullable LiveRun run) {
     public List<Offer> of(Subject thing) {
-        List<Offer> all = new ArrayList<>(own(thing));
+        List<Offer> all = new ArrayList<>(now.isWatched() ? ofWatched(thing) : own(thing));
         if (!(thing instanceof Subject.OfFrame)) {
             all.add(Offer.of("why", say("Why?"), Page.WHY));
         }
         return all.stream().map(this::checked).toList();
+    }
+
+    private static List<Offer> ofWatched(Subject thing) {
+        return thing instanceof Subject.OfTopic
+                        || thing instanceof Subject.OfPartition
+                        || thing instanceof Subject.OfReplica
+                ? List.of(Offer.of("search", say("Show the records of the topic"), Page.SEARCH))
+                : List.of();
     }
 
     private List<Offer> own(Subject thing) {

@@ -9,6 +9,7 @@ import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.ui.model.Forms;
 import dev.vitrine.ui.model.Futures;
 import dev.vitrine.ui.offer.Offer;
+import dev.vitrine.watch.Target;
 import dev.vitrine.workload.HandRecord;
 
 import javafx.scene.Node;
@@ -17,6 +18,7 @@ import javafx.scene.layout.StackPane;
 
 import org.jspecify.annotations.Nullable;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -92,6 +94,16 @@ public final class AddPopovers {
         RecordForm form = new RecordForm(first, snapshot);
         form.offerCommand(() -> List.of(new Action.SendRecord(form.entered())), snapshot);
         show(button, form, form::rejection, () -> send.apply(form.entered()));
+    }
+
+    /// @param start its result is like those of the [Actions]
+    public void watch(
+            Target first,
+            Node button,
+            Supplier<Optional<Path>> chooser,
+            Function<Target, CompletableFuture<?>> start) {
+        WatchForm form = new WatchForm(first, chooser);
+        show(button, form, form::rejection, () -> start.apply(form.entered()));
     }
 
     /// Changes a running producer.

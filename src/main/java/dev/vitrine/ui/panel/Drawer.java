@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /// The part below the stage: the events as text and the views, one tab each. Its upper edge can be
@@ -152,9 +153,9 @@ public final class Drawer extends BorderPane {
 
     /// Opens a tab; an unknown id opens the events.
     public void open(String id) {
-        View tabView = views.get(id);
-        String known = titles.containsKey(id) ? id : STORY;
-        Node pane = panes.get(id);
+        String known = ids().contains(id) ? id : STORY;
+        View tabView = views.get(known);
+        Node pane = panes.get(known);
         tabs.select(isFolded ? "" : known);
         title.setText(Objects.requireNonNull(titles.get(known)).get());
         List<Node> its =
@@ -260,5 +261,11 @@ public final class Drawer extends BorderPane {
     /// @param onHeight receives each height that the user chooses
     public void setOnHeight(DoubleConsumer onHeight) {
         this.onHeight = onHeight;
+    }
+
+    /// Hides the other tabs.
+    public void offer(Predicate<String> ids) {
+        tabs.offer(ids);
+        open(shown.get());
     }
 }

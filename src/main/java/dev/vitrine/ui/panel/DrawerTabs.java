@@ -9,6 +9,7 @@ import javafx.beans.binding.Bindings;
 import javafx.geometry.Pos;
 import javafx.geometry.Side;
 import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
 import javafx.scene.control.RadioMenuItem;
 import javafx.scene.control.Toggle;
 import javafx.scene.control.ToggleButton;
@@ -19,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /// The tabs of the [Drawer]: four for the usual views, and a menu with the others.
@@ -29,6 +31,7 @@ final class DrawerTabs extends HBox {
     private final Map<String, Toggle> tabs = new LinkedHashMap<>();
     private final MenuButton more = new MenuButton();
     private final Consumer<String> onChosen;
+    private Predicate<String> offered = _ -> true;
 
     DrawerTabs(Consumer<String> onChosen) {
         this.onChosen = onChosen;
@@ -66,11 +69,22 @@ final class DrawerTabs extends HBox {
     }
 
     List<String> ids() {
-        return List.copyOf(tabs.keySet());
+        return tabs.keySet().stream().filter(offered).toList();
     }
 
     /// @param id empty for none
     void select(String id) {
         tabs.forEach((each, tab) -> tab.setSelected(each.equals(id)));
+    }
+
+    void offer(Predicate<String> ids) {
+        offered = ids;
+        tabs.forEach((id, tab) -> {
+            if (tab instanceof MenuItem item) {
+                item.setVisible(ids.test(id));
+            } else {
+                PanelParts.show((ToggleButton) tab, ids.test(id));
+            }
+        });
     }
 }

@@ -121,7 +121,7 @@ public final class InspectorPanel extends VBox {
         records.show(partition);
         showTables(inspection.tables());
         showFindings(inspection.findings());
-        Owner owner = ownerShown();
+        Owner owner = model.snapshot().isWatched() ? null : ownerShown();
         settings.show(owner);
         // Removing a part could take the focus from another one.
         PanelParts.show(findings, !inspection.findings().isEmpty());

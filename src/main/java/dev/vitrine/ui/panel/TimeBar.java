@@ -374,4 +374,10 @@ public final class TimeBar extends HBox {
         slider.setValue(now.past() ? (now.shownMs() - now.firstMs()) / length : 1);
         following = false;
     }
+
+    /// Nobody can pause, fork or repeat a cluster that is only watched.
+    public void setWatched(boolean isWatched) {
+        List.of(pause, pace, fork).forEach(each -> PanelParts.show(each, !isWatched));
+        List.of(sides, saveActions).forEach(each -> each.setVisible(!isWatched));
+    }
 }

@@ -75,6 +75,9 @@ public final class CurrentSession {
         if (travel.isOver()) {
             return say("This is a recorded run and can't be changed.");
         }
+        if (travel.isWatching()) {
+            return say("Vitrine only watches this cluster, and changes nothing.");
+        }
         if (session == null) {
             return say("The cluster is still starting.");
         }

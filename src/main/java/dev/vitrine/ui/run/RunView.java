@@ -17,6 +17,7 @@ import dev.vitrine.run.LiveRun;
 import dev.vitrine.run.RecordedMoment;
 import dev.vitrine.run.RecordedRun;
 import dev.vitrine.run.Run;
+import dev.vitrine.run.WatchedRun;
 import dev.vitrine.ui.common.Commands;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.model.WindowModel;
@@ -84,6 +85,7 @@ public final class RunView implements AutoCloseable {
     private @Nullable SidesLayout sides;
 
     private final BooleanProperty showsSides = new SimpleBooleanProperty(this, "showsSides");
+    private final BooleanProperty watched = new SimpleBooleanProperty(this, "watched");
     private boolean showsTopics;
     private boolean isShown = true;
 
@@ -174,6 +176,11 @@ public final class RunView implements AutoCloseable {
     /// Whether the stage has two clusters.
     public ReadOnlyBooleanProperty showsSidesProperty() {
         return showsSides;
+    }
+
+    /// Whether the shown cluster is seen from outside, now or in a recording.
+    public ReadOnlyBooleanProperty watchedProperty() {
+        return watched;
     }
 
     private void choosePicture() {
@@ -269,6 +276,10 @@ public final class RunView implements AutoCloseable {
                 model.begin(live.timings().settings(TimingPreset.Where.BROKER));
                 pulse.follow(live.cluster().clock());
             }
+            case WatchedRun outside -> {
+                model.begin(Map.of());
+                pulse.follow(outside::nowMs);
+            }
             case RecordedRun _ -> {
                 dropRight();
                 pulse.detach();
@@ -282,6 +293,7 @@ public final class RunView implements AutoCloseable {
     ///
     /// @param nowMs the engine's time
     public void show(Snapshot snapshot, long nowMs) {
+        watched.set(snapshot.isWatched() || travel.isWatching());
         model.showFaults(travel.faults());
         model.show(snapshot, nowMs);
         stage.show(snapshot, nowMs);

@@ -1,6 +1,5 @@
 package dev.vitrine.ui.run;
 
-import java.util.function.UnaryOperator;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.fault.Fault;
@@ -40,6 +39,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 

@@ -8,6 +8,7 @@ import dev.vitrine.run.RecordedMoment;
 import dev.vitrine.run.RecordedRun;
 import dev.vitrine.run.Run;
 import dev.vitrine.run.RunData;
+import dev.vitrine.run.WatchedRun;
 import dev.vitrine.ui.common.Commands;
 import dev.vitrine.ui.model.Futures;
 import dev.vitrine.workload.ReceivedRecord;
@@ -74,6 +75,7 @@ public final class TimeTravel implements AutoCloseable {
                 live.cluster().captureBytes(to::add);
                 live.workload().journal(to::add);
             }
+            case WatchedRun _ -> {}
             case RecordedRun(Recording recorded) -> {
                 branches.begin(recorded, null);
                 recording = recorded;
@@ -88,7 +90,7 @@ public final class TimeTravel implements AutoCloseable {
         if (shown != null) {
             return Optional.of(shown);
         }
-        return run instanceof LiveRun live ? Optional.of(live.latest()) : Optional.empty();
+        return Optional.ofNullable(run).filter(_ -> !isOver()).map(Run::latest);
     }
 
     /// The present of the shown run while its past is shown. Empty if that run has ended.
@@ -163,6 +165,10 @@ public final class TimeTravel implements AutoCloseable {
 
     public Branches branches() {
         return branches;
+    }
+
+    boolean isWatching() {
+        return run instanceof WatchedRun;
     }
 
     /// Whether the run comes from a file, so that there is no current state.

@@ -1,32 +1,33 @@
 package dev.vitrine.run.saved;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import org.junit.jupiter.params.ParameterizedTest;
-import dev.vitrine.lesson.TimingPreset;
-import dev.vitrine.run.ClusterSetup;
-import java.util.zip.ZipEntry;
-import java.io.ByteArrayInputStream;
-import java.util.stream.Stream;
-import java.util.Arrays;
-import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.api.Test;
-import java.io.ByteArrayOutputStream;
-import java.util.Random;
-import java.util.zip.ZipOutputStream;
-import dev.vitrine.failure.UserFacingException;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.api.io.TempDir;
-import dev.vitrine.ui.model.StartingPoint;
-import dev.vitrine.live.files.WholeFile;
-import dev.vitrine.lesson.Action;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.vitrine.failure.UserFacingException;
+import dev.vitrine.lesson.Action;
+import dev.vitrine.lesson.TimingPreset;
+import dev.vitrine.live.files.WholeFile;
+import dev.vitrine.run.ClusterSetup;
+import dev.vitrine.ui.model.StartingPoint;
 import dev.vitrine.workload.Administrator.Owner;
 
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 
 /// Files that are not what they should be get a sentence, and leave nothing behind.
 final class ClusterFileTest {

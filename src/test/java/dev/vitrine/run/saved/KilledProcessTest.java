@@ -1,29 +1,29 @@
 package dev.vitrine.run.saved;
 
-import dev.vitrine.workload.Workload;
-import java.io.IOException;
-import java.util.Map;
-import java.nio.file.Files;
-import org.apache.kafka.clients.producer.KafkaProducer;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.apache.kafka.common.serialization.StringDeserializer;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
-import java.io.BufferedReader;
-import java.util.stream.Stream;
-import org.apache.kafka.clients.producer.ProducerRecord;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.api.io.TempDir;
-import org.apache.kafka.common.serialization.StringSerializer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.live.Cluster;
+import dev.vitrine.workload.Workload;
 
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /// A process is killed while its cluster runs, or while it saves that cluster.
 @Tag("slow")
@@ -40,7 +40,8 @@ final class KilledProcessTest {
             kept.store(ClusterFileTest.plan());
             Cluster cluster = start(kept);
             cluster.awaitReady(Duration.ofMinutes(2));
-            new Workload(cluster::bootstrap, cluster.clientClock(), _ -> {}).administrator()
+            new Workload(cluster::bootstrap, cluster.clientClock(), _ -> {})
+                    .administrator()
                     .createTopic("orders", 1, 3, Map.of("min.insync.replicas", "2"));
             try (var producer =
                     new KafkaProducer<>(

@@ -236,7 +236,8 @@ final class DiagnosticsElementsTest {
                         none.obstacles(),
                         none.topicCreation(),
                         List.of(),
-                        none.usage()));
+                        none.usage(),
+                        null));
     }
 
     @Test

@@ -117,7 +117,7 @@ class ExploredStageTest {
     void aRowOpensIntoThePictureOfItsPartitionAndClosesAgain() {
         orders(3);
         stage.open(new TopicPartition("orders", 1));
-Drawing opened = draw(1_334, 630, null);
+        Drawing opened = draw(1_334, 630, null);
         assertThat(replicas(opened))
                 .containsExactly("replica-orders-1@1", "replica-orders-1@2", "replica-orders-1@3");
         assertThat(LayoutFaults.of(opened, 1_334, 630, 1)).isEmpty();

@@ -215,7 +215,7 @@ class GridSignsTest extends GridLesson {
         Exhibit exhibit = Exhibit.of(() -> stage, "", "", script, null, width, height);
         stage.open(new TopicPartition("bills", 0));
 
-Drawing drawing = Canned.draw(stage, exhibit, width, height);
+        Drawing drawing = Canned.draw(stage, exhibit, width, height);
 
         assertThat(new StageMeasure(drawing).faults()).isEmpty();
         assertThat(

@@ -369,7 +369,7 @@ public final class CardHeader {
         return switch (node.state()) {
             case RUNNING -> null;
             case PAUSED, STOPPING -> state;
-            case STOPPED, KILLED, POWER_LOST, DISK_FAILED, FAILED -> state + age;
+            case STOPPED, KILLED, POWER_LOST, DISK_FAILED, FAILED, UNREACHABLE -> state + age;
         };
     }
 
@@ -497,6 +497,9 @@ public final class CardHeader {
     }
 
     private List<Button> buttons() {
+        if (scene.snapshot().isWatched()) {
+            return List.of();
+        }
         List<Button> buttons = new ArrayList<>();
         boolean hasRoom = card.width() >= THREE_BUTTONS;
         String what = say(node.broker() ? "broker %s" : "controller %s", node.id());

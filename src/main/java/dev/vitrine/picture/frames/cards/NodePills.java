@@ -59,6 +59,7 @@ record NodePills(StageScene scene, NodeView node) {
             case STOPPING -> english("stopping");
             case STOPPED -> english("stopped");
             case KILLED -> english("killed");
+            case UNREACHABLE -> english("no answer");
             case POWER_LOST -> english("power lost");
             case DISK_FAILED -> english("disk failed");
             case FAILED -> english("failed");

@@ -71,6 +71,10 @@ public sealed interface ColumnItem
         private static final double LINE = 9;
 
         public static Empty of(StageScene scene, boolean produces) {
+            if (scene.snapshot().isWatched()) {
+                return new Empty(
+                        say(produces ? "producers: not visible" : "no group is visible"), null);
+            }
             String words = say(produces ? "no producer yet" : "no consumer yet");
             StageButton add =
                     produces ? new StageButton.AddProducer() : new StageButton.AddConsumer();

@@ -215,7 +215,7 @@ public record GroupHead(String name, @Nullable GroupView group, Ink ink, StageSc
     /// Its generation and its lag, as far as they are explained.
     private String explained() {
         List<String> words = new ArrayList<>();
-        if (group != null && !group.isShared() && hasGeneration()) {
+        if (group != null && !group.isShared() && group.generation() >= 0 && hasGeneration()) {
             words.add(say("generation %s", grouped(group.generation())));
         }
         rule().flatMap(GroupRule::lag).ifPresent(lag -> words.add(lag.forms().getFirst()));
@@ -224,7 +224,7 @@ public record GroupHead(String name, @Nullable GroupView group, Ink ink, StageSc
 
     /// The protocol, the assignor and the generation or epoch, from the longest to the shortest.
     private static List<String> protocol(GroupView group) {
-        if (group.protocol() == GroupProtocol.UNKNOWN) {
+        if (group.protocol() == GroupProtocol.UNKNOWN || group.generation() < 0) {
             return List.of(say(group.protocol().message()));
         }
         if (group.protocol() != GroupProtocol.CLASSIC) {

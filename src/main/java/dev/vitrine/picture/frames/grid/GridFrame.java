@@ -234,10 +234,11 @@ public final class GridFrame {
                                 .filter(id -> chosen != ZoomLevel.MATRIX && all.contains(id))
                                 .limit(1)
                                 .toList();
-        boolean isSpread = brokerWidth() < NAMED_FROM;
+        boolean isSpread = brokerWidth() < NAMED_FROM && !scene.snapshot().isWatched();
         List<LargeRow> heights = LargeRow.sizes(scene, isSpread, brokerWidth() >= SHARED_WIDE);
         hasSquares =
                 chosen == ZoomLevel.LANES
+                        || scene.snapshot().isWatched()
                         || (chosen == null
                                 && isSpread
                                 && needed.isEmpty()
@@ -569,8 +570,8 @@ public final class GridFrame {
         return shown < lines.size();
     }
 
-    /// How much it shows, from 0 on: all rows, the records of those that a lesson needs, these in
-    /// their columns, and a line for their marks.
+    /// How much it shows, from 0 on: all rows, the records of those that a lesson needs, and a line
+    /// for their marks.
     public int detail() {
         NamedRows named = new NamedRows(model.scene());
         List<TopicPartition> needed =
@@ -579,7 +580,6 @@ public final class GridFrame {
                 Stream.of(
                                 !scrolls(),
                                 sizes.large().containsAll(needed),
-                                sizes.parts().replicas() == 0,
                                 needed.isEmpty() || sizes.parts().lines().count() > 0)
                         .takeWhile(is -> is)
                         .count();

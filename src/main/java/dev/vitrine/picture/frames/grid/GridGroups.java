@@ -137,7 +137,9 @@ record GridGroups(StageScene scene, Highlight highlight, ClientSummary summary) 
                 .forEach(it -> topics.addAll(it.topics()));
         plans.forEach(plan -> topics.addAll(plan.topics()));
         Map<TopicPartition, String> former =
-                group == null ? Map.of() : Traces.formerOwners(scene, group);
+                group == null || scene.snapshot().isWatched()
+                        ? Map.of()
+                        : Traces.formerOwners(scene, group);
         Map<TopicPartition, Assignment> rows = new LinkedHashMap<>();
         for (PartitionView partition : scene.partitions()) {
             TopicPartition id = partition.id();

@@ -276,7 +276,9 @@ final class ReplicaCells {
             outOfView(log, middleOf(cells), on);
         }
         // A running follower has a note for that.
-        if (!node.isUp() && (seemsEmpty || window.from() > log.logStartOffset())) {
+        if (!node.isUp()
+                && !model.scene().snapshot().isWatched()
+                && (seemsEmpty || window.from() > log.logStartOffset())) {
             fallenBehind(
                     partition,
                     log,

@@ -62,7 +62,9 @@ public record Countdowns(StageScene scene) {
 
     /// A broker without a heartbeat has that countdown, also if it does not copy either.
     public Optional<Countdown> of(NodeView node) {
-        return node.broker() ? session(node).or(() -> lag(node)) : Optional.empty();
+        return node.broker() && !scene.snapshot().isWatched()
+                ? session(node).or(() -> lag(node))
+                : Optional.empty();
     }
 
     private Optional<Countdown> session(NodeView node) {
@@ -72,7 +74,7 @@ public record Countdowns(StageScene scene) {
         }
         OptionalLong silent =
                 switch (node.state()) {
-                    case STOPPING, STOPPED -> OptionalLong.empty();
+                    case STOPPING, STOPPED, UNREACHABLE -> OptionalLong.empty();
                     case RUNNING -> heartbeatsStopped(node.id(), controller);
                     case PAUSED, KILLED, POWER_LOST, DISK_FAILED, FAILED ->
                             OptionalLong.of(node.sinceMs());

@@ -51,7 +51,7 @@ public final class Tooltips {
             tip.append(", ").append(faults);
         }
         if (node.brokerPort() > 0) {
-            tip.append(", 127.0.0.1:").append(node.brokerPort());
+            tip.append(", ").append(snapshot.addressOf(node));
             if (!node.isAdvertised()) {
                 tip.append(", " + say("but clients are told port %s", node.advertisedPort()));
             }
@@ -156,8 +156,9 @@ public final class Tooltips {
                         group.name(),
                         group.state())
                 + (group.assignor().isEmpty() ? "" : ", " + say("assignor %s", group.assignor()))
-                + ", "
-                + say(classic ? "generation %s" : "epoch %s", group.generation())
+                + (group.generation() < 0
+                        ? ""
+                        : ", " + say(classic ? "generation %s" : "epoch %s", group.generation()))
                 + ", "
                 + (group.coordinator() < 0
                         ? say("no coordinator")

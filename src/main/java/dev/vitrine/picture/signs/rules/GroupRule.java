@@ -13,6 +13,7 @@ import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.signs.Note;
 import dev.vitrine.picture.signs.Note.Look;
 import dev.vitrine.picture.words.LagText;
+import dev.vitrine.projection.snapshot.Observation;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.projection.snapshot.Snapshot.Lag;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
@@ -60,7 +61,19 @@ public record GroupRule(StageScene scene, GroupView group) {
                         group.state().isRebalancing() && scene.options().explains(Term.REBALANCE));
     }
 
+    /// What has just happened to it, or else how old the last answer about a watched group is.
     private Optional<Note> rebalanced() {
+        Observation seen = scene.snapshot().diagnostics().observation();
+        if (seen != null) {
+            return Optional.ofNullable(seen.silentGroups().get(group.name()))
+                    .flatMap(atMs ->
+                            note(
+                                    "age",
+                                    Look.FILLED_PILL,
+                                    Sign.NOTE,
+                                    Ink.WARNING_TEXT,
+                                    say("%s s old", (seen.poll().atMs() - atMs) / 1_000)));
+        }
         return note("rebalanced", Look.FILLED_PILL, Sign.NOTE, Ink.ACCENT, say("rebalanced"))
                 .filter(_ -> scene.traces().hasRebalanced(group));
     }

@@ -113,6 +113,7 @@ public record RoleRule(Replication replication) {
         boolean isNamed = scene().options().refersTo(meaning);
         boolean isShown =
                 isNamed
+                        || scene().snapshot().isInDoubt()
                         || (inSync < all
                                 && scene().options().explains(Term.ISR)
                                 && (scene().chapterWants(Sign.ISR) || scene().names(Sign.ANSWER)));
@@ -127,6 +128,9 @@ public record RoleRule(Replication replication) {
     }
 
     private String[] forms(int inSync, int all, boolean isNamed) {
+        if (scene().snapshot().isInDoubt()) {
+            return new String[] {say("ISR not certain"), "?"};
+        }
         // Without a majority, nobody can take a dead broker out of the ISR.
         if (scene().lacksMajority() && !scene().options().isLesson()) {
             return new String[] {say("ISR out of date"), say("outdated"), "?"};

@@ -218,7 +218,20 @@ public final class ChartsView implements View {
             return canvas.drawing.drawing(input.width(), input.height());
         }
         Chart.Axis axis = axis(now, input.snapshot().diagnostics().changes());
-        List<Chart> charts = charts(axis);
+        List<Chart> charts =
+                input.snapshot().isWatched()
+                        ? List.of(
+                                chart(
+                                        "records",
+                                        say("Records per second"),
+                                        "/s",
+                                        line(
+                                                say("in"),
+                                                second -> second.perSecond(second.recordsIn()),
+                                                0)),
+                                lag(axis.data()),
+                                inSync())
+                        : charts(axis);
         double room = input.width() - 2 * TextCanvas.MARGIN + TextCanvas.GAP;
         int columns = Math.clamp((int) (room / COLUMN_MIN), 1, charts.size());
         int rows = (charts.size() + columns - 1) / columns;
@@ -230,7 +243,8 @@ public final class ChartsView implements View {
             double y = TOP + line * height;
             charts.get(i).draw(canvas, new Box(x, y, width, height - 8), axis);
         }
-        double bottom = all(canvas, TOP + rows * height + 10);
+        double bottom =
+                metrics.isEmpty() ? TOP + rows * height : all(canvas, TOP + rows * height + 10);
         return canvas.drawing.drawing(input.width(), Math.max(input.height(), bottom));
     }
 
@@ -352,12 +366,16 @@ public final class ChartsView implements View {
                         line("p50", second -> second.fetch().p50(), 0),
                         line("p99", second -> second.fetch().p99(), 1)),
                 lag(axis.data()),
-                chart(
-                        "in-sync",
-                        say("Replicas"),
-                        "",
-                        line(say("in sync"), Second::inSync, 0),
-                        line(say("all"), Second::replicas, 1)));
+                inSync());
+    }
+
+    private static Chart inSync() {
+        return chart(
+                "in-sync",
+                say("Replicas"),
+                "",
+                line(say("in sync"), Second::inSync, 0),
+                line(say("all"), Second::replicas, 1));
     }
 
     private static Chart chart(String id, String title, String unit, Series... series) {

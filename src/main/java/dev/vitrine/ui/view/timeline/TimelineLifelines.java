@@ -205,7 +205,7 @@ final class TimelineLifelines {
                                     Tint.mix(Ink.WARNING, 0.6, Ink.STAGE),
                                     Shape.Dash.DASHED));
             case STOPPED -> gone(y, (double) change.atMs(), toMs, "", Ink.MUTED);
-            case KILLED, POWER_LOST, DISK_FAILED, FAILED ->
+            case KILLED, POWER_LOST, DISK_FAILED, FAILED, UNREACHABLE ->
                     gone(y, (double) change.atMs(), toMs, "", Ink.DANGER);
         }
         boolean isWorth = isChange && change.state() != NodeState.RUNNING;

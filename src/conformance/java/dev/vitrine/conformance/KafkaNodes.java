@@ -1,0 +1,53 @@
+package dev.vitrine.conformance;
+
+import dev.vitrine.broker.NodeConfig;
+import dev.vitrine.env.Environment;
+import dev.vitrine.env.Node;
+import dev.vitrine.event.Event;
+import dev.vitrine.live.NodeFactory;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+
+/// Gives a cluster of Vitrine other nodes: each is a [Relay] in front of a process of Apache Kafka.
+/// So the faults and the player of a lesson work as always.
+final class KafkaNodes implements NodeFactory, AutoCloseable {
+    private final Map<String, RelayedCluster> clusters = new ConcurrentHashMap<>();
+    private final Path logs;
+
+    /// @param logs gets the output of the processes
+    KafkaNodes(Path logs) {
+        this.logs = logs;
+    }
+
+    @Override
+    public Node create(NodeConfig config, Environment env, Consumer<Event> events) {
+        RelayedCluster cluster =
+                clusters.computeIfAbsent(config.clusterId(), _ -> new RelayedCluster(events));
+        try {
+            return cluster.add(
+                    new Relay(
+                            config,
+                            env,
+                            events,
+                            cluster,
+                            KafkaProcess.start(config, cluster, logs)));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /// Returns when a whole poll has been published that began after the call.
+    void awaitPoll() {
+        clusters.values().forEach(RelayedCluster::awaitPoll);
+    }
+
+    @Override
+    public void close() {
+        clusters.values().forEach(RelayedCluster::close);
+    }
+}

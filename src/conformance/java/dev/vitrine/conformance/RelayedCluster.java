@@ -1,0 +1,134 @@
+package dev.vitrine.conformance;
+
+import dev.vitrine.event.Event;
+import dev.vitrine.watch.Observer;
+import dev.vitrine.watch.Target;
+import dev.vitrine.watch.WatchException;
+import dev.vitrine.wire.Frames;
+
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.utils.Utils;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/// The processes of one cluster behind their relays, and the thread that observes them.
+final class RelayedCluster implements AutoCloseable {
+    private static final Pattern BROKER = Pattern.compile("broker-(\\d+)-.*");
+    private static final long PAUSE_MS = 100;
+
+    /// @param direct for the observer, whom no fault affects
+    /// @param detour where the other brokers connect
+    record Ports(int clients, int brokers, int direct, int controller, ServerSocket detour) {}
+
+    /// By group, from the answers to JoinGroup.
+    final Map<String, Integer> generations = new ConcurrentHashMap<>();
+
+    final Map<String, String> topicNames = new ConcurrentHashMap<>();
+    final Map<Integer, Relay> relays = new ConcurrentSkipListMap<>();
+    volatile long nowMs;
+    private final Map<Integer, Ports> ports = new ConcurrentHashMap<>();
+    private final Semaphore polls = new Semaphore(0);
+    private final Thread thread;
+
+    RelayedCluster(Consumer<Event> events) {
+        thread = Thread.ofPlatform().daemon().start(() -> observe(events));
+    }
+
+    Relay add(Relay relay) {
+        relays.put(relay.config.nodeId(), relay);
+        return relay;
+    }
+
+    String topicName(Uuid id) {
+        return topicNames.getOrDefault(id.toString(), "");
+    }
+
+    Ports ports(int node) {
+        return ports.computeIfAbsent(
+                node,
+                _ -> {
+                    try {
+                        ServerSocket detour =
+                                new ServerSocket(0, 0, InetAddress.getByName("127.0.0.1"));
+                        List<Integer> free = RealKafka.freePorts(4);
+                        Thread.startVirtualThread(() -> accept(node, detour));
+                        return new Ports(
+                                free.get(0), free.get(1), free.get(2), free.get(3), detour);
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
+                    }
+                });
+    }
+
+    /// The client id of a broker has its number. Its own relay takes the connection, so that the
+    /// faults of their link apply.
+    private void accept(int node, ServerSocket detour) {
+        while (!detour.isClosed()) {
+            try {
+                Socket socket = detour.accept();
+                ByteBuffer first = Relay.read(socket);
+                Matcher from = BROKER.matcher(Frames.clientIdOf(first));
+                relays.get(from.matches() ? Integer.parseInt(from.group(1)) : node)
+                        .connect(node, socket, first);
+            } catch (IOException _) {
+                // The broker was killed, or the lesson is over.
+            }
+        }
+    }
+
+    private void observe(Consumer<Event> events) {
+        while (!Thread.currentThread().isInterrupted()) {
+            Target target =
+                    Target.of(
+                            relays.values().stream()
+                                    .filter(each -> each.config.broker())
+                                    .map(each ->
+                                            "127.0.0.1:" + ports(each.config.nodeId()).direct())
+                                    .collect(Collectors.joining(",")));
+            try (Observer observer = new Observer(target);
+                    KafkaEvents seen = new KafkaEvents(this, target, events)) {
+                while (!Thread.currentThread().isInterrupted()) {
+                    seen.publish(observer.poll(nowMs));
+                    polls.release();
+                    observer.idle(PAUSE_MS);
+                }
+            } catch (WatchException _) {
+                // The brokers are still starting.
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(3 * PAUSE_MS));
+            }
+        }
+    }
+
+    void awaitPoll() {
+        polls.drainPermits();
+        try {
+            if (!polls.tryAcquire(2, 1, TimeUnit.MINUTES)) {
+                throw new IllegalStateException("the observer has stopped");
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    @Override
+    public void close() {
+        thread.interrupt();
+        ports.values().forEach(each -> Utils.closeQuietly(each.detour, "a port"));
+    }
+}

@@ -1,0 +1,51 @@
+package dev.vitrine.ui.course;
+
+import static dev.vitrine.text.Texts.english;
+
+import dev.vitrine.live.EventHub;
+import dev.vitrine.run.ClusterSetup;
+import dev.vitrine.run.WatchedRun;
+import dev.vitrine.ui.common.Commands;
+import dev.vitrine.ui.common.FilePrompt;
+import dev.vitrine.ui.model.Futures;
+import dev.vitrine.ui.panel.AddPopovers;
+import dev.vitrine.watch.Target;
+
+import javafx.scene.Node;
+import javafx.stage.FileChooser.ExtensionFilter;
+
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/// Asks for a cluster to watch. The running one ends only after the other one has answered.
+public record Watching(
+        Sessions sessions,
+        Lessons lessons,
+        AddPopovers popovers,
+        FilePrompt files,
+        Commands commands) {
+    private static final ExtensionFilter SETTINGS =
+            new ExtensionFilter(english("Settings of a client"), "*");
+
+    public void ask(Node button) {
+        sessions.askBeforeEnd(() ->
+                popovers.watch(
+                        sessions.watched()
+                                .map(WatchedRun::target)
+                                .orElse(Target.of("localhost:" + ClusterSetup.KAFKA_PORT)),
+                        button,
+                        () -> Optional.ofNullable(files.toRead(SETTINGS)),
+                        this::start));
+    }
+
+    private CompletableFuture<?> start(Target target) {
+        CompletableFuture<WatchedRun> connected = commands.ask(() -> new WatchedRun(target));
+        Futures.onSuccess(
+                connected,
+                run -> {
+                    lessons.forgetLesson();
+                    sessions.watch(run, new EventHub());
+                });
+        return connected;
+    }
+}

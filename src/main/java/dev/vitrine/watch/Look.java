@@ -1,0 +1,43 @@
+package dev.vitrine.watch;
+
+import dev.vitrine.event.Event;
+import dev.vitrine.event.TopicPartition;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+
+/// What one poll has seen. Its parts come from slightly different moments. A part that got no
+/// answer is missing.
+///
+/// @param topics null if no broker gave its metadata
+/// @param goneGroups those that Kafka no longer lists
+public record Look(
+        Event.ClusterObserved cluster,
+        @Nullable SortedMap<String, Topic> topics,
+        Map<Replica, Log> logs,
+        SortedMap<String, Group> groups,
+        Map<String, Map<TopicPartition, Long>> commits,
+        List<String> goneGroups) {
+    public record Topic(String id, List<Partition> partitions) {}
+
+    /// @param isr sorted
+    public record Partition(
+            TopicPartition id, int leader, int epoch, List<Integer> replicas, List<Integer> isr) {}
+
+    public record Replica(TopicPartition id, int node) {}
+
+    /// @param committed the leader's high watermark, as far as this log reaches
+    public record Log(long start, long committed, long end) {}
+
+    /// @param epoch -1 for a classic group, whose generation no request tells
+    public record Group(
+            int coordinator,
+            String protocol,
+            String state,
+            int epoch,
+            String assignor,
+            List<Event.GroupMember> members) {}
+}

@@ -1,0 +1,111 @@
+package dev.vitrine.watch;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.event.Event;
+import dev.vitrine.live.LoggedRecord;
+import dev.vitrine.live.LoggedRecords;
+
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.requests.FetchRequest;
+import org.apache.kafka.common.requests.FetchResponse;
+import org.apache.kafka.common.utils.Utils;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Fetches records for a user who wants to see them. It joins no group. Any thread may call.
+public final class RecordFetch implements AutoCloseable {
+    private static final int BYTES_MAX = 1 << 20;
+
+    /// The last version that names topics.
+    private static final short VERSION = 12;
+
+    private final Connections connections;
+
+    public RecordFetch(Target target) {
+        connections = new Connections(target.config());
+    }
+
+    /// @throws WatchException if the broker does not give them
+    public synchronized LoggedRecords read(
+            Event.SeenBroker broker,
+            String topic,
+            int partition,
+            long from,
+            int recordsMax,
+            LoggedRecord.Extent extent) {
+        Node node = new Node(broker.id(), broker.host(), broker.port());
+        List<FetchResponseData.PartitionData> answers = new ArrayList<>();
+        if (broker.answers()) {
+            // The broker may have closed an idle connection.
+            connections.workUntil(() -> false, 1);
+            if (!connections.isReady(node)) {
+                connections.disconnect(node);
+                connections.connect(List.of(node));
+            }
+            connections.ask(
+                    node,
+                    FetchRequest.Builder.forConsumer(
+                            VERSION,
+                            0,
+                            0,
+                            Map.of(
+                                    new TopicPartition(topic, partition),
+                                    new FetchRequest.PartitionData(
+                                            Uuid.ZERO_UUID,
+                                            from,
+                                            -1,
+                                            BYTES_MAX,
+                                            Optional.empty()))),
+                    FetchResponse.class,
+                    answer ->
+                            answer.data()
+                                    .responses()
+                                    .forEach(each -> answers.addAll(each.partitions())));
+            connections.await();
+        }
+        if (answers.isEmpty()) {
+            throw new WatchException(say("Broker %s does not answer.", broker.id()));
+        }
+        FetchResponseData.PartitionData answer = answers.getFirst();
+        Errors error = Errors.forCode(answer.errorCode());
+        if (error != Errors.NONE) {
+            throw new WatchException(
+                    error == Errors.TOPIC_AUTHORIZATION_FAILED
+                            ? say(
+                                    "You need the right Read on the topic %s to see its records.",
+                                    topic)
+                            : say("Broker %s answers with %s.", broker.id(), error.name()));
+        }
+        List<LoggedRecord> records =
+                LoggedRecord.unpack(
+                                Utils.toArray(
+                                        ((MemoryRecords) FetchResponse.recordsOrFail(answer))
+                                                .buffer()),
+                                extent)
+                        .stream()
+                        .filter(each -> each.offset() >= from)
+                        .limit(recordsMax)
+                        .toList();
+        return new LoggedRecords(
+                answer.highWatermark(),
+                from,
+                records.isEmpty()
+                        ? Math.max(from, answer.highWatermark())
+                        : records.getLast().offset() + 1,
+                records);
+    }
+
+    @Override
+    public synchronized void close() {
+        connections.close();
+    }
+}
