@@ -8,6 +8,7 @@ import dev.vitrine.watch.LookEvents;
 import dev.vitrine.watch.Target;
 
 import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.DescribeConfigsRequestData;
@@ -46,6 +47,10 @@ final class KafkaEvents implements AutoCloseable {
                     TopicPartition,
                     ListPartitionReassignmentsResponseData.OngoingPartitionReassignment>
             moves = new HashMap<>();
+    private final Map<
+                    TopicIdPartition,
+                    DescribeTopicPartitionsResponseData.DescribeTopicPartitionsResponsePartition>
+            described = new HashMap<>();
     private int sequence;
     private long atMs;
 
@@ -71,6 +76,7 @@ final class KafkaEvents implements AutoCloseable {
             if (each instanceof Event.TopicDeleted topic) {
                 files.keySet().removeIf(it -> it.id().topic().equals(topic.topic()));
                 settings.remove(topic.topic());
+                described.keySet().removeIf(it -> it.topic().equals(topic.topic()));
                 events.accept(each);
             }
         }
@@ -79,6 +85,9 @@ final class KafkaEvents implements AutoCloseable {
                     .filter(each -> each.answers() && each.listed())
                     .findFirst()
                     .ifPresent(each -> topics(look, new Node(each.id(), each.host(), each.port())));
+        }
+        if (look.topics() == null) {
+            changesWithoutBrokers();
         }
         files.values().forEach(each -> each.publish(atMs, events));
         look.logs()
@@ -159,6 +168,23 @@ final class KafkaEvents implements AutoCloseable {
                                                 false)));
             }
         }
+    }
+
+    /// While no broker answers, only the log of a separate controller has the leaders.
+    private void changesWithoutBrokers() {
+        cluster.relays.values().stream()
+                .filter(each -> !each.config.broker() && each.isAlive())
+                .findFirst()
+                .ifPresent(controller ->
+                        Map.copyOf(described)
+                                .forEach((id, last) ->
+                                        partition(
+                                                new TopicPartition(id.topic(), id.partition()),
+                                                id.topicId(),
+                                                MetadataFile.newest(
+                                                        KafkaProcess.dataOf(controller.config),
+                                                        id,
+                                                        last))));
     }
 
     private void topics(Look look, Node broker) {
@@ -249,7 +275,13 @@ final class KafkaEvents implements AutoCloseable {
                 moves.getOrDefault(
                         id,
                         new ListPartitionReassignmentsResponseData.OngoingPartitionReassignment());
+        described.put(new TopicIdPartition(topicId, id.partition(), id.topic()), now);
         if (isNew(id, List.of(topicId, now, move))) {
+            // A follower has copied its records before it joins the ISR.
+            now.isrNodes().stream()
+                    .map(node -> files.get(new Look.Replica(id, node)))
+                    .filter(Objects::nonNull)
+                    .forEach(each -> each.publish(atMs, events));
             events.accept(
                     new Event.PartitionChanged(
                             Event.OUTSIDE,

@@ -104,6 +104,18 @@ final class LessonsOnKafkaTest {
     }
 
     @Test
+    void aFactWithAnUnseenValueIsNotChecked() {
+        Lesson lesson = read("numbered-batches");
+        assertThat(
+                        lesson.chapters().stream()
+                                .flatMap(each -> each.steps().stream())
+                                .flatMap(each -> each.expectations().stream())
+                                .filter(each -> each.condition().toString().contains("suppressed")))
+                .isNotEmpty()
+                .noneMatch(each -> ObservedLesson.isChecked(each, lesson));
+    }
+
+    @Test
     void aChangedSettingMakesFactsFail() throws IOException, InterruptedException {
         Lesson changed =
                 (Lesson)

@@ -82,6 +82,13 @@ final class ObservedLesson {
                                                     fact.because(),
                                                     fact.values(),
                                                     fact.references());
+                                    case Binding name when !isSeen(name.value()) ->
+                                            new Binding(
+                                                    name.name(),
+                                                    new ParsedExpression(
+                                                            new Expression.Constant(
+                                                                    Value.of(0),
+                                                                    Value.Type.NUMBER)));
                                     case Wait wait when !isSeen(wait.until()) ->
                                             new Wait(
                                                     wait.text(),
@@ -156,6 +163,8 @@ final class ObservedLesson {
     static Object change(Object whole, UnaryOperator<Object> change) {
         return switch (whole) {
             case List<?> list -> list.stream().map(each -> change(each, change)).toList();
+            case ParsedExpression parsed ->
+                    new ParsedExpression((Expression) change(parsed.expression(), change));
             case Record record when Modifier.isPublic(record.getClass().getModifiers()) ->
                     change.apply(rebuilt(record, (_, value) -> change(value, change)));
             case null, default -> whole;

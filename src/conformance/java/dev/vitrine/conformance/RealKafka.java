@@ -1,6 +1,7 @@
 package dev.vitrine.conformance;
 
 import java.io.IOException;
+import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -12,13 +13,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /// Apache Kafka's own brokers, each a broker and a controller in a process of its own, with data
 /// under `target`.
 final class RealKafka implements Servers {
+    private static final int FIRST_PORT = 20_000;
+    private static final int PORTS = 9_000;
+    private static final AtomicInteger NEXT_PORT =
+            new AtomicInteger(ThreadLocalRandom.current().nextInt(PORTS));
+
     private static final String CLUSTER_ID = "4L6g3nShT-eMCtK--X86sw";
     private static final String SASL = "SASL_PLAINTEXT";
     private static final int START_S_MAX = 120;
@@ -178,16 +186,19 @@ final class RealKafka implements Servers {
         }
     }
 
+    /// They are below the ports that the system hands out, so no connection takes one while its
+    /// broker is down.
     static List<Integer> freePorts(int count) throws IOException {
-        List<ServerSocket> held = new ArrayList<>();
         List<Integer> ports = new ArrayList<>();
-        for (int i = 0; i < count; i++) {
-            ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-            held.add(socket);
-            ports.add(socket.getLocalPort());
-        }
-        for (ServerSocket socket : held) {
-            socket.close();
+        for (int tried = 0; ports.size() < count; tried++) {
+            int port = FIRST_PORT + NEXT_PORT.getAndIncrement() % PORTS;
+            try (ServerSocket _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+                ports.add(port);
+            } catch (BindException e) {
+                if (tried >= PORTS) {
+                    throw e;
+                }
+            }
         }
         return ports;
     }

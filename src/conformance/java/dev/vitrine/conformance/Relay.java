@@ -12,11 +12,13 @@ import dev.vitrine.wire.Frames;
 import dev.vitrine.wire.RequestSummary;
 import dev.vitrine.wire.Senders;
 
+import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.JoinGroupResponseData;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.utils.Utils;
 
@@ -50,7 +52,7 @@ final class Relay implements Node {
     private static final class Pipe {
         final Socket socket;
         ByteBuffer first;
-        Frames.Request request;
+        volatile Frames.Request request;
         boolean isOfClient;
         boolean isNamed;
 
@@ -114,11 +116,24 @@ final class Relay implements Node {
         try {
             while (true) {
                 ByteBuffer frame = read(pipe.socket);
+                if (assigns(pipe.request)) {
+                    cluster.awaitPoll();
+                }
                 tasks.add(() -> answer(id, pipe, frame));
             }
         } catch (IOException _) {
             tasks.add(() -> env.transport().close(id));
         }
+    }
+
+    /// The observer must have seen a member before its client reports its partitions.
+    private static boolean assigns(Frames.Request request) {
+        return request != null
+                && (request.api() == ApiKeys.SYNC_GROUP
+                        || (request.api() == ApiKeys.CONSUMER_GROUP_HEARTBEAT
+                                && ((ConsumerGroupHeartbeatRequestData) request.body())
+                                                .memberEpoch()
+                                        == 0));
     }
 
     static ByteBuffer read(Socket socket) throws IOException {

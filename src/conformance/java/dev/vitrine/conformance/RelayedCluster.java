@@ -1,6 +1,7 @@
 package dev.vitrine.conformance;
 
 import dev.vitrine.event.Event;
+import dev.vitrine.watch.NameFilter;
 import dev.vitrine.watch.Observer;
 import dev.vitrine.watch.Target;
 import dev.vitrine.watch.WatchException;
@@ -19,8 +20,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.Semaphore;
+import java.util.concurrent.Phaser;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
@@ -43,7 +45,7 @@ final class RelayedCluster implements AutoCloseable {
     final Map<Integer, Relay> relays = new ConcurrentSkipListMap<>();
     volatile long nowMs;
     private final Map<Integer, Ports> ports = new ConcurrentHashMap<>();
-    private final Semaphore polls = new Semaphore(0);
+    private final Phaser polls = new Phaser(1);
     private final Thread thread;
 
     RelayedCluster(Consumer<Event> events) {
@@ -95,17 +97,20 @@ final class RelayedCluster implements AutoCloseable {
     private void observe(Consumer<Event> events) {
         while (!Thread.currentThread().isInterrupted()) {
             Target target =
-                    Target.of(
+                    new Target(
                             relays.values().stream()
                                     .filter(each -> each.config.broker())
                                     .map(each ->
                                             "127.0.0.1:" + ports(each.config.nodeId()).direct())
-                                    .collect(Collectors.joining(",")));
+                                    .collect(Collectors.joining(",")),
+                            null,
+                            NameFilter.of("*,__consumer_offsets"),
+                            NameFilter.ALL);
             try (Observer observer = new Observer(target);
                     KafkaEvents seen = new KafkaEvents(this, target, events)) {
                 while (!Thread.currentThread().isInterrupted()) {
                     seen.publish(observer.poll(nowMs));
-                    polls.release();
+                    polls.arrive();
                     observer.idle(PAUSE_MS);
                 }
             } catch (WatchException _) {
@@ -116,11 +121,11 @@ final class RelayedCluster implements AutoCloseable {
     }
 
     void awaitPoll() {
-        polls.drainPermits();
         try {
-            if (!polls.tryAcquire(2, 1, TimeUnit.MINUTES)) {
-                throw new IllegalStateException("the observer has stopped");
-            }
+            int next = polls.awaitAdvanceInterruptibly(polls.getPhase(), 1, TimeUnit.MINUTES);
+            polls.awaitAdvanceInterruptibly(next, 1, TimeUnit.MINUTES);
+        } catch (TimeoutException e) {
+            throw new IllegalStateException("the observer has stopped", e);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
@@ -129,6 +134,7 @@ final class RelayedCluster implements AutoCloseable {
     @Override
     public void close() {
         thread.interrupt();
+        polls.forceTermination();
         ports.values().forEach(each -> Utils.closeQuietly(each.detour, "a port"));
     }
 }

@@ -24,7 +24,7 @@ import java.util.concurrent.CountDownLatch;
 /// Shows a cluster that somebody else runs.
 @Command(
         name = "watch",
-        description = "Watch a real Kafka cluster. Vitrine only reads.",
+        description = "Watch a cluster of Apache Kafka. Vitrine only reads.",
         sortOptions = false)
 final class Watch implements Callable<Integer> {
     @Option(

@@ -12,6 +12,7 @@ import dev.vitrine.ui.panel.AddressButton.Size;
 import dev.vitrine.ui.panel.Chip;
 import dev.vitrine.ui.panel.PanelParts;
 import dev.vitrine.ui.panel.ResponsiveRow;
+import dev.vitrine.ui.run.Undo;
 import dev.vitrine.ui.theme.Fxml;
 import dev.vitrine.ui.theme.Styles;
 
@@ -82,7 +83,7 @@ final class TopBar implements RunTitle {
     private final Tooltip controllerTip = new Tooltip();
     private ClusterStatus status = ClusterStatus.NOTHING;
     private boolean controllerAway;
-    private String undone = "";
+    private Undo.Newest undone = Undo.Newest.NONE;
     private String back = "";
     private Supplier<List<MenuItem>> startingPoints = List::of;
     private Runnable onViolated = () -> {};
@@ -99,7 +100,7 @@ final class TopBar implements RunTitle {
                 _ -> problems.getItems().setAll(troubles().stream().map(this::item).toList()));
         // JavaFX does not open a menu without items.
         problems.getItems().setAll(new MenuItem(""));
-        undoes("");
+        undoes(Undo.Newest.NONE);
         breadcrumb(() -> say("Free play"));
         show(status);
         row.setSteps(steps());
@@ -118,10 +119,10 @@ final class TopBar implements RunTitle {
                     showController();
                 },
                 taken -> bootstrap.size(taken ? Size.PORT : Size.ADDRESS),
-                taken -> breadcrumb.shrinksTo(taken ? BREADCRUMB_MIN : BREADCRUMB_GOOD),
                 taken -> problems.setText(worst(taken)),
-                breadcrumb::away,
                 taken -> undo.setText(taken ? say("Undo") : undoText()),
+                taken -> breadcrumb.shrinksTo(taken ? BREADCRUMB_MIN : BREADCRUMB_GOOD),
+                breadcrumb::away,
                 taken -> bootstrap.size(taken ? Size.SIGN : Size.PORT),
                 taken -> {
                     PanelParts.show(logo, !taken);
@@ -174,17 +175,18 @@ final class TopBar implements RunTitle {
         return item;
     }
 
-    /// @param action its name; empty if there is nothing to undo
-    void undoes(String action) {
+    void undoes(Undo.Newest action) {
         undone = action;
-        undo.setDisable(action.isEmpty());
+        undo.setDisable(action.equals(Undo.Newest.NONE));
         undo.setTooltip(new Tooltip(undoText()));
         undo.setAccessibleText(undoText());
         row.fit();
     }
 
     private String undoText() {
-        return undone.isEmpty() ? say("Undo") : say("Undo: %s", undone);
+        return undone.equals(Undo.Newest.NONE)
+                ? say("Undo")
+                : say(undone.canBeUndone() ? "Undo: %s" : "No undo: %s", undone.name());
     }
 
     void onUndo(Runnable action) {
@@ -216,8 +218,10 @@ final class TopBar implements RunTitle {
     /// Opens a menu with only the starting points.
     void offerNewCluster() {
         if (lessons.isVisible()) {
-            new ContextMenu(startingPoints.get().toArray(MenuItem[]::new))
-                    .show(cluster, Side.BOTTOM, 0, 0);
+            ContextMenu menu = new ContextMenu(startingPoints.get().toArray(MenuItem[]::new));
+            menu.show(cluster, Side.BOTTOM, 0, 0);
+            // As in the other menus, the first arrow key goes to the first item.
+            menu.getSkin().getNode().requestFocus();
         }
     }
 

@@ -355,7 +355,7 @@ public final class VitrineWindow implements AutoCloseable {
         view.model().headlineProperty().subscribe(bar::show);
         bar.onTrouble(trouble -> incidents.goTo(trouble.fromMs(), trouble.about()));
         bar.onUndo(current::undo);
-        current.undoNameProperty().subscribe(bar::undoes);
+        current.newestActionProperty().subscribe(bar::undoes);
         bar.onAddBroker(adding::addBroker);
         bar.onAddTopic(popovers::topic);
         bar.onAddProducer(popovers::producer);

@@ -10,20 +10,20 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// Knows the brokers, which of them answer, and whose metadata to believe.
 final class BrokerPoll {
     private final Connections connections;
-    private final SortedMap<Integer, Node> known = new TreeMap<>();
+    private final NavigableMap<Integer, Node> known = new TreeMap<>();
 
     /// For each broker that has answered, the brokers that it lists.
-    private final SortedMap<Integer, Map<Integer, Node>> answers = new TreeMap<>();
+    private final NavigableMap<Integer, Map<Integer, Node>> answers = new TreeMap<>();
 
     /// Kafka lists the brokers that are not fenced.
     private Map<Integer, Node> listed = Map.of();

@@ -32,7 +32,7 @@ public final class LookEvents {
 
     /// With a filter for topics, a group appears only if it reads one of them.
     public LookEvents(Target target) {
-        hasAllTopics = target.topics().names().isEmpty();
+        hasAllTopics = target.topics().isAll();
     }
 
     public List<Event> of(Look look) {

@@ -32,4 +32,8 @@ public record NameFilter(List<String> names) {
     boolean isExact() {
         return !names.isEmpty() && names.stream().noneMatch(each -> each.endsWith("*"));
     }
+
+    boolean isAll() {
+        return names.isEmpty() || names.contains("*");
+    }
 }

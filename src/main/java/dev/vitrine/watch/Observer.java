@@ -125,7 +125,7 @@ public final class Observer implements AutoCloseable {
             if (topic.errorCode() == Errors.TOPIC_AUTHORIZATION_FAILED.code()) {
                 unseen.add(Unseen.DENIED_TOPIC);
             } else if (topic.errorCode() == 0
-                    && !topic.isInternal()
+                    && (!topic.isInternal() || target.topics().names().contains(topic.name()))
                     && target.topics().has(topic.name())) {
                 String id = topic.topicId().toString();
                 Look.Topic known = topics.get(topic.name());

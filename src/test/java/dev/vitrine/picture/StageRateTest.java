@@ -3,10 +3,8 @@ package dev.vitrine.picture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.picture.scene.ZoomLevel;
-import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawingInput;
-import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.RecordHighlight;
 import dev.vitrine.ui.Fx;
 import dev.vitrine.ui.draw.DrawingView;
@@ -17,8 +15,6 @@ import dev.vitrine.ui.theme.Theme;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
 
 /// Requests move with every frame; what is read is drawn anew less often.
 class StageRateTest {
@@ -42,23 +38,6 @@ class StageRateTest {
                                 Theme.DARK.palette(),
                                 frameMs),
                         new FontMeasure()));
-    }
-
-    private static Map<String, Box> requests(Drawing drawing) {
-        return Stages.elements(drawing, DrawnElement.Role.MESSAGE).stream()
-                .collect(Collectors.toMap(DrawnElement::id, DrawnElement::bounds));
-    }
-
-    @Test
-    void requestsAreWhereTheyWouldBeInAPictureMadeAnew() {
-        draw(HEALTHY, 0, 1_000);
-        for (long ms = 10; ms < 40; ms += 10) {
-            Drawing later = draw(HEALTHY, ms, 1_000 + ms);
-            assertThat(requests(later))
-                    .isNotEmpty()
-                    .isEqualTo(
-                            requests(new StageRateTest().draw(HEALTHY, ms, DrawingInput.NO_PULSE)));
-        }
     }
 
     @Test

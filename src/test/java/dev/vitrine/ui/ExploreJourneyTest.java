@@ -174,7 +174,6 @@ final class ExploreJourneyTest {
         }
     }
 
-    /// The time is paused, because the card of a crashed consumer goes after a while.
     @Test
     void aCrashedConsumerStartsAgainFromItsCard() {
         try (OpenWindow open = open()) {

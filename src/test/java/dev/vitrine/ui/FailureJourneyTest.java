@@ -12,7 +12,7 @@ import dev.vitrine.ui.common.Commands;
 
 import javafx.animation.AnimationTimer;
 import javafx.application.Platform;
-import javafx.scene.control.ButtonBase;
+import javafx.scene.control.MenuItem;
 import javafx.scene.input.Clipboard;
 
 import org.junit.jupiter.api.AfterEach;
@@ -62,7 +62,7 @@ final class FailureJourneyTest {
 
     @Test
     void bugInAButtonCanBeCopiedAndTheWindowGoesOn() {
-        ButtonBase button = Fx.on(() -> (ButtonBase) open.window().scene().lookup("#addConsumer"));
+        MenuItem button = Fx.on(() -> Menus.item(open.window().scene(), "addConsumer"));
 
         // The robot would catch the exception itself.
         Platform.runLater(() -> {

@@ -56,7 +56,10 @@ final class FreePlayJourneyTest {
             Await.until("the stage rests", () -> !stage.isMoving());
             open.clickBroker(1);
             Await.until("the inspector", () -> open.has("#inspector"));
+            assertThat(Fx.on(() -> preferences.isOpen("right"))).isFalse();
             open.robot.type(KeyCode.ESCAPE);
+            Await.until("no inspector", () -> !open.has("#inspector"));
+            open.click("#show-inspector");
             open.click(".v-table-link");
             Await.until(
                     "the topic",
@@ -65,7 +68,6 @@ final class FreePlayJourneyTest {
                                     .equals(open.window().model().selectionProperty().get()));
 
             assertThat(Fx.on(() -> preferences.isOpen("bottom"))).isTrue();
-            assertThat(Fx.on(() -> preferences.isOpen("right"))).isFalse();
         }
     }
 

@@ -52,14 +52,14 @@ final class KeyboardJourneyTest {
     }
 
     private void addsATopicAndAProducer() {
-        goTo("#addTopic");
-        open.robot.type(KeyCode.SPACE);
+        goTo("#add");
+        open.robot.type(KeyCode.SPACE).type(KeyCode.DOWN, 2).type(KeyCode.ENTER);
         Await.until("the form has the focus", () -> isFocused("#add-topic-name"));
         open.robot.type(KeyCode.ENTER);
         Await.until("orders on the stage", () -> open.hasElement("replica-orders-2@3"));
 
-        goTo("#addProducer");
-        open.robot.type(KeyCode.SPACE);
+        goTo("#add");
+        open.robot.type(KeyCode.SPACE).type(KeyCode.DOWN, 3).type(KeyCode.ENTER);
         Await.until("the form has the focus", () -> isFocused("#add-producer-name"));
         open.robot.type(KeyCode.ENTER);
         Await.until("records are acknowledged", () -> acknowledged() >= 10);

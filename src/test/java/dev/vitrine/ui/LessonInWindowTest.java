@@ -17,7 +17,6 @@ import dev.vitrine.ui.model.LessonModel.Verdict;
 import javafx.scene.Parent;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.TextField;
-import javafx.scene.control.ToggleButton;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -86,18 +85,18 @@ final class LessonInWindowTest {
                             isStudentsTurn(open.window().lesson())
                                     && open.window().lesson().stepProperty().get() == 1);
             open.click("#explore");
-            Await.until("all panels", () -> open.has("#tab-quorum"));
-            assertThat(Fx.on(() -> isOpen(open, "#tab-quorum"))).isFalse();
+            Await.until("all panels", () -> open.has("#tab-story"));
+            assertThat(Fx.on(() -> isOpen(open, "quorum"))).isFalse();
             Fx.on(() -> {
                 open.window().lessons().goTo(1, 2);
                 return true;
             });
-            Await.until("the quorum below the stage", () -> isOpen(open, "#tab-quorum"));
+            Await.until("the quorum below the stage", () -> isOpen(open, "quorum"));
         }
     }
 
     private static boolean isOpen(OpenWindow open, String tab) {
-        return ((ToggleButton) open.node(tab)).isSelected();
+        return open.has("#drawer") && tab.equals(open.window().drawer().shownProperty().get());
     }
 
     private static void playToItsEnd(OpenWindow open) {

@@ -12,7 +12,7 @@ import dev.vitrine.ui.model.Catalogue;
 import dev.vitrine.ui.model.LessonModel;
 
 import javafx.scene.control.Label;
-import javafx.scene.control.Labeled;
+import javafx.scene.control.RadioMenuItem;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,7 +42,7 @@ final class LessonsJourneyTest {
                     () ->
                             new Subject.OfPartition("orders", 0)
                                             .equals(open.window().model().selectionProperty().get())
-                                    && zoom(open).equals("Logs"));
+                                    && isChosen(open, "zoom-logs"));
             open.click("#step-2-1");
             Await.until("the second chapter", () -> tells(lesson, first, 1));
             assertThat(Fx.on(() -> lesson.chapters().getFirst().progress()))
@@ -57,7 +57,7 @@ final class LessonsJourneyTest {
 
             open.exploreFreely();
             open.click("#leave-lesson");
-            Await.until("free play", () -> zoom(open).endsWith("auto"));
+            Await.until("free play", () -> isChosen(open, "zoom-fit"));
             open.click("#all-lessons");
             Await.until("the card", () -> spoken(open, "first-record").contains("step 1 of 8"));
             open.choose("language-de");
@@ -73,8 +73,8 @@ final class LessonsJourneyTest {
                 : "";
     }
 
-    private static String zoom(OpenWindow open) {
-        return ((Labeled) open.node("#zoom-level")).getText();
+    private static boolean isChosen(OpenWindow open, String item) {
+        return ((RadioMenuItem) Menus.item(open.window().scene(), item)).isSelected();
     }
 
     private static boolean tells(LessonModel lesson, Lesson scenario, int chapter) {

@@ -29,7 +29,9 @@ final class Mouse {
         for (int i = 0; i < APPROACHES_MAX; i++) {
             Await.until(what + " to click", () -> target.get().isPresent());
             // The mouse comes from elsewhere, or two clicks on one button would be a double click.
-            moveTo(() -> target.get().map(at -> at.add(ASIDE, 0)));
+            moveTo(() ->
+                    target.get()
+                            .map(at -> at.add(isInWindow(at.add(ASIDE, 0)) ? ASIDE : -ASIDE, 0)));
             moveTo(target);
             if (Fx.on(() -> target.get().map(Mouse::clickAt).isPresent())) {
                 WaitForAsyncUtils.waitForFxEvents();
@@ -37,6 +39,11 @@ final class Mouse {
             }
         }
         throw new AssertionError(what + " vanished before each click; " + Evidence.save(what));
+    }
+
+    private static boolean isInWindow(Point2D at) {
+        return Window.getWindows().stream()
+                .anyMatch(each -> at.getX() < each.getX() + each.getWidth());
     }
 
     /// Clicks where the mouse is, as an impatient user does.

@@ -21,7 +21,7 @@ final class OpenWindowTest {
     void aMissingMenuItemThrowsAndAWaitThatRunsOutLeavesEvidence() throws IOException {
         try (OpenWindow open = OpenWindow.withOrders()) {
             assertThatThrownBy(() -> open.choose("nothing"))
-                    .hasRootCauseMessage("#time-run does not offer nothing");
+                    .hasRootCauseMessage("no menu offers nothing");
 
             String message =
                     catchThrowable(() -> Await.until("planted", () -> false, 0)).getMessage();

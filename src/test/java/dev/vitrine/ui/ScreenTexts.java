@@ -9,6 +9,7 @@ import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.control.Control;
 import javafx.scene.control.Labeled;
+import javafx.scene.control.MenuButton;
 import javafx.scene.control.TextInputControl;
 import javafx.scene.text.Text;
 
@@ -47,6 +48,9 @@ final class ScreenTexts {
         add(node.getAccessibleHelp());
         if (node instanceof Control control && control.getTooltip() != null) {
             add(control.getTooltip().getText());
+        }
+        if (node instanceof MenuButton menu) {
+            menu.getItems().forEach(each -> add(each.getText()));
         }
         switch (node) {
             case Labeled labeled -> add(labeled.getText());

@@ -154,15 +154,31 @@ final class TasksJourneyTest {
     @Test
     void aSlowConsumerLagsAndIsCured() {
         for (long ms : List.of(2_000L, 4_000L)) {
-            open.offer(cook1(), "slower");
-            works(ms);
+            changePace("slower", ms);
         }
         until("lag", _ -> kitchen().totalLag() > 4);
         for (long ms : List.of(2_000L, 400L)) {
-            open.offer(cook1(), "faster");
-            works(ms);
+            changePace("faster", ms);
         }
         until("no lag", _ -> kitchen().totalLag() == 0);
+    }
+
+    @Test
+    void eachMistakeHasItsWayBack() {
+        for (String cook : List.of("cook1", "cook2")) {
+            open.click(open.window().stage(), "crash-" + cook);
+        }
+        until(
+                "both cards have their button",
+                now ->
+                        !now.hasMembers("kitchen")
+                                && open.hasElement("restart-cook1")
+                                && open.hasElement("restart-cook2"));
+        open.click(open.window().stage(), "restart-cook1");
+        int follower = Fx.on(() -> orders(0).replicas().getLast());
+        open.offer("replica-orders-0@" + follower, "stop-copying");
+        open.click("Let broker " + follower + " copy again");
+        until("no fault", now -> now.diagnostics().obstacles().linkFaults().isEmpty());
     }
 
     private String cook1() {
@@ -174,8 +190,9 @@ final class TasksJourneyTest {
                         .id());
     }
 
-    private void works(long ms) {
+    private void changePace(String offer, long ms) {
         int before = Fx.on(() -> kitchen().generation());
+        open.offer(cook1(), offer);
         Workload own = open.session().run().workload();
         until(
                 "cook1 is back",
@@ -462,8 +479,9 @@ final class TasksJourneyTest {
                     () -> KeyCode.DOWN,
                     () ->
                             Window.getWindows().stream()
-                                    .anyMatch(each ->
-                                            each.getScene().getFocusOwner() instanceof Node item
+                                    .map(each -> each.getScene().getFocusOwner())
+                                    .anyMatch(item ->
+                                            item != null
                                                     && ("offered-" + id).equals(item.getId())));
             open.robot.type(KeyCode.ENTER);
         }

@@ -81,7 +81,7 @@ final class WatchJourneyTest {
                             each -> each.action() == null && !(each.value() instanceof StageButton))
                     .noneMatch(each ->
                             (each.text() + each.tip())
-                                    .matches("(?is).*(killed|generation|epoch -1).*"));
+                                    .matches("(?is).*(killed|waiting|generation|epoch -1).*"));
             for (String id :
                     List.of("#add", "#undo", "#time-pause", "#tab-console", "#tab-microscope")) {
                 assertThat(Fx.on(() -> open.node(id).isVisible())).as(id).isFalse();

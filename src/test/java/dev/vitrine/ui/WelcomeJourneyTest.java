@@ -155,7 +155,8 @@ final class WelcomeJourneyTest {
                             open.hasElement("client-shop")
                                     && open.window().shown().group("kitchen") != null
                                     && !open.window().layout().isShown());
-            assertThat(Fx.on(() -> open.node("#picture-topics").getParent().isVisible())).isTrue();
+            assertThat(Fx.on(() -> Menus.item(open.window().scene(), "picture-topics").isVisible()))
+                    .isTrue();
             Session session = open.session();
             session.create(new Forms.Topic("mine", 1, 1, 1));
 

@@ -7,6 +7,7 @@ import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 
 import javafx.scene.control.Label;
+import javafx.scene.control.Labeled;
 import javafx.scene.control.TextInputControl;
 import javafx.scene.input.KeyCode;
 
@@ -50,7 +51,7 @@ final class WindowJourneyTest {
         int next = Fx.on(() -> leads(leader));
         assertThat(next).isPositive().isNotEqualTo(leader);
         assertThat(open.element("replica-orders-0@" + leader).state()).isEqualTo("GONE");
-        Await.until("the chip says so", () -> labelIs("#brokersDown", "1 down"));
+        Await.until("the chip says so", () -> problems().matches("1 (of 3 brokers )?down.*"));
 
         long before = Fx.on(WindowJourneyTest::acknowledged);
         Await.until("the producer goes on", () -> acknowledged() > before + 10);
@@ -61,7 +62,7 @@ final class WindowJourneyTest {
                 () ->
                         open.window().shown().brokersDown() == 0
                                 && open.window().shown().underReplicated() == 0);
-        Await.until("the chip is gone", () -> labelIs("#brokersDown", ""));
+        Await.until("the chip is gone", () -> problems().isEmpty());
     }
 
     @Test
@@ -143,5 +144,9 @@ final class WindowJourneyTest {
             }
         }
         return 0;
+    }
+
+    private static String problems() {
+        return ((Labeled) open.window().scene().lookup("#problems")).getText();
     }
 }

@@ -13,7 +13,10 @@ import java.util.TreeMap;
 /// @param metadataAtMs when leaders and ISRs were last seen
 /// @param silentGroups for each group without an answer, when it last had one
 public record Observation(
-        Event.ClusterObserved poll, long metadataAtMs, SortedMap<String, Long> silentGroups) {
+        Event.ClusterObserved poll,
+        long firstAtMs,
+        long metadataAtMs,
+        SortedMap<String, Long> silentGroups) {
     public static Observation after(@Nullable Observation before, Event.ClusterObserved poll) {
         SortedMap<String, Long> silent = new TreeMap<>();
         poll.silentGroups()
@@ -26,6 +29,7 @@ public record Observation(
                                                 name, before.poll.atMs())));
         return new Observation(
                 poll,
+                before == null ? poll.atMs() : before.firstAtMs,
                 before != null && poll.unseen().contains(Event.Unseen.METADATA)
                         ? before.metadataAtMs
                         : poll.atMs(),

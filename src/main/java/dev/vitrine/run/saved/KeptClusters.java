@@ -107,7 +107,7 @@ public record KeptClusters(Path root) {
                         return FileVisitResult.CONTINUE;
                     }
 
-                    /// A running cluster deletes files.
+                    // A running cluster deletes files.
                     @Override
                     public FileVisitResult visitFileFailed(Path each, IOException e) {
                         return FileVisitResult.CONTINUE;

@@ -4,6 +4,7 @@ import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.picture.shapes.NumberFormats;
 import dev.vitrine.projection.snapshot.Dates;
+import dev.vitrine.projection.snapshot.Observation;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.ActivityLine;
 import dev.vitrine.projection.snapshot.Snapshot.Severity;
@@ -49,7 +50,10 @@ public final class ActivityLines {
             startMs = -1;
             return;
         }
-        if (startMs < 0 || lines.getFirst().seq() == 0) {
+        Observation seen = snapshot.diagnostics().observation();
+        if (seen != null) {
+            startMs = seen.firstAtMs();
+        } else if (startMs < 0 || lines.getFirst().seq() == 0) {
             startMs = lines.getFirst().atMs();
         }
         int known = known(lines);

@@ -45,7 +45,11 @@ public record Remedy(Subject thing, String id, String text) {
         return switch (finding.kind()) {
             case ALL_DOWN, NO_MAJORITY, LEADER_DOWN, NO_LEADER, FOLLOWER_DOWN, TOO_FEW_IN_SYNC ->
                     each(nodes, "restart", english("Restart %s"), offers);
-            case CUT_OFF, WRITES_TO_FORMER_LEADER, LINK_FAULT ->
+            case LINK_FAULT ->
+                    Stream.concat(
+                            each(nodes, "reconnect", english("Reconnect %s"), offers),
+                            stoppedCopies(offers.now()));
+            case CUT_OFF, WRITES_TO_FORMER_LEADER ->
                     each(nodes, "reconnect", english("Reconnect %s"), offers);
             case NOT_LEADING -> each(about, "lead-again", english("Let %s lead again"), offers);
             case NEW_PARTITIONS_EMPTY -> each(about, "restart", english("Restart %s"), offers);
@@ -56,6 +60,23 @@ public record Remedy(Subject thing, String id, String text) {
                     each(about, "from-start", english("Let %s read from the start"), offers);
             default -> Stream.empty();
         };
+    }
+
+    /// One replica of each broker is enough, because one request copies them all.
+    private static Stream<Remedy> stoppedCopies(Snapshot now) {
+        return now.nodes().stream()
+                .flatMap(node ->
+                        now.partitionsOfUsers().stream()
+                                .filter(each -> each.replicas().contains(node.id()))
+                                .limit(1)
+                                .map(each ->
+                                        new Remedy(
+                                                new Subject.OfReplica(
+                                                        each.id().topic(),
+                                                        each.id().partition(),
+                                                        node.id()),
+                                                "resume-copying",
+                                                say("Let broker %s copy again", node.id()))));
     }
 
     /// Empty if a consumer is paused, because its speed does not matter then.

@@ -21,7 +21,7 @@ public final class CollapsiblePane extends StackPane {
     /// Aligns the button with a panel's heading, and with the drawer's tabs.
     private static final Insets BESIDE_HEADING = new Insets(14, 8, 0, 0);
 
-    private static final Insets BESIDE_TABS = new Insets(17, 8, 0, 0);
+    private static final Insets BESIDE_TABS = new Insets(16, 8, 0, 0);
 
     private final BooleanProperty open = new SimpleBooleanProperty(this, "open", true);
     private final Region panel;

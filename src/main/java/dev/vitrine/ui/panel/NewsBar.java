@@ -66,7 +66,6 @@ public final class NewsBar extends BorderPane {
             String lesson,
             String action) {}
 
-    private final Actions actions;
     private final Label time = PanelParts.label("", "v-news-time", Styles.STRONG);
     private final Label text = PanelParts.label("", "v-news-text", Styles.STRONG);
     private final Label more = PanelParts.label("", "v-news-more");
@@ -85,7 +84,7 @@ public final class NewsBar extends BorderPane {
     private @Nullable State shown;
 
     public NewsBar(Actions actions) {
-        this.actions = actions;
+
         setId("news");
         getStyleClass().add("v-news");
         text.setId("news-text");

@@ -29,6 +29,9 @@ final class TopicForm extends AddForm {
         partitions.offer(1, Forms.PARTITIONS_MAX, first.partitions());
         replicas.offer(1, REPLICAS_MAX, first.replicas());
         inSync.offer(1, REPLICAS_MAX, first.minInSync());
+        replicas.valueProperty()
+                .subscribe((_, count) ->
+                        inSync.getValueFactory().setValue(Math.min(count, inSync.getValue())));
     }
 
     Forms.Topic entered() {

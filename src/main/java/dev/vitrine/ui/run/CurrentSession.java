@@ -13,7 +13,7 @@ import dev.vitrine.ui.view.ledger.LedgerPort;
 import dev.vitrine.ui.view.logs.LogPort;
 import dev.vitrine.workload.ReceivedRecord;
 
-import javafx.beans.property.ReadOnlyStringProperty;
+import javafx.beans.property.ReadOnlyObjectProperty;
 
 import org.jspecify.annotations.Nullable;
 
@@ -129,8 +129,8 @@ public final class CurrentSession {
     }
 
     /// The name of the action that [#undo] takes back; empty for none.
-    public ReadOnlyStringProperty undoNameProperty() {
-        return undo.nameProperty();
+    public ReadOnlyObjectProperty<Undo.Newest> newestActionProperty() {
+        return undo.newestProperty();
     }
 
     /// Undoes the last action.

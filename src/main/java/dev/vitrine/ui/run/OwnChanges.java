@@ -15,6 +15,9 @@ public final class OwnChanges {
 
     private boolean hadChanged;
 
+    /// A tool that had ended by then belongs to the lesson.
+    private long inLessonUntilMs = Long.MIN_VALUE;
+
     public OwnChanges(ActionLog log, boolean isExploring) {
         this.log = log;
         this.isExploring = isExploring;
@@ -33,12 +36,18 @@ public final class OwnChanges {
         if (hadChanged) {
             return false;
         }
+        if (!isExploring) {
+            inLessonUntilMs = now.atMs();
+        }
         hadChanged =
                 now.topics().stream().anyMatch(Snapshot.TopicView::isFedFromOutside)
                         || (isExploring
                                 && now.clients().stream()
                                         .anyMatch(each ->
                                                 !each.inApp()
+                                                        && (each.isHere()
+                                                                || each.goneAtMs()
+                                                                        > inLessonUntilMs)
                                                         && (each.administers()
                                                                 || !each.group().isEmpty())));
         return hadChanged;

@@ -2,8 +2,8 @@ package dev.vitrine.ui.run;
 
 import dev.vitrine.ui.model.Futures;
 
-import javafx.beans.property.ReadOnlyStringProperty;
-import javafx.beans.property.ReadOnlyStringWrapper;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
 
 import org.jspecify.annotations.Nullable;
 
@@ -30,18 +30,23 @@ public final class Undo {
         }
     }
 
+    /// The name of the newest action, and whether anything undoes it.
+    public record Newest(String name, boolean canBeUndone) {
+        public static final Newest NONE = new Newest("", false);
+    }
+
     private record Entry(String name, Step back, CompletableFuture<Session> done) {}
 
     private final Deque<Entry> entries = new ArrayDeque<>();
-    private final ReadOnlyStringWrapper newestName = new ReadOnlyStringWrapper("");
+    private final ReadOnlyObjectWrapper<Newest> newest = new ReadOnlyObjectWrapper<>(Newest.NONE);
 
-    /// The name of the newest action; empty if there is none.
-    ReadOnlyStringProperty nameProperty() {
-        return newestName.getReadOnlyProperty();
+    ReadOnlyObjectProperty<Newest> newestProperty() {
+        return newest.getReadOnlyProperty();
     }
 
     private void changed() {
-        newestName.set(entries.isEmpty() ? "" : entries.getFirst().name);
+        Entry first = entries.peek();
+        newest.set(first == null ? Newest.NONE : new Newest(first.name, first.back.back() != null));
     }
 
     /// Adds an action that can be undone. A failed one is removed.
@@ -69,12 +74,12 @@ public final class Undo {
     ///
     /// @return false when there is none
     boolean take(BiConsumer<Session, Step> then) {
-        Entry newest = entries.poll();
+        Entry taken = entries.poll();
         changed();
-        if (newest == null) {
+        if (taken == null) {
             return false;
         }
-        Futures.onSuccess(newest.done, on -> then.accept(on, newest.back));
+        Futures.onSuccess(taken.done, on -> then.accept(on, taken.back));
         return true;
     }
 

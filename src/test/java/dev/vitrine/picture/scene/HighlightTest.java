@@ -30,7 +30,7 @@ class HighlightTest {
         return Stages.draw(new StageLayout(), exhibit, exhibit.width(), height, selection);
     }
 
-    /// The elements whose place has an edge in the accent.
+    /// The things with an edge in the accent. A replica has it around its records.
     private static Set<String> lit(Drawing drawing) {
         List<Shape.Plate> edged =
                 drawing.shapes().stream()
@@ -44,8 +44,12 @@ class HighlightTest {
                     edged.stream()
                             .anyMatch(plate ->
                                     element.bounds().equals(plate.box())
-                                            || element.bounds().inset(-2).equals(plate.box()));
-            if (isLit) {
+                                            || element.bounds().inset(-2).equals(plate.box())
+                                            || (element.role() == DrawnElement.Role.REPLICA
+                                                    && element.bounds()
+                                                            .contains(plate.box().inset(2))
+                                                    && plate.fill() == null));
+            if (isLit && element.role() != DrawnElement.Role.SIGN) {
                 lit.add(element.id());
             }
         }

@@ -44,4 +44,10 @@ final class UndoTest {
         assertThat(takesBack()).isTrue();
         assertThat(takenBack).containsExactly("first");
     }
+
+    @Test
+    void anActionThatStaysIsNotOfferedAsUndoable() {
+        undo.push("Delete topic", new CompletableFuture<>(), Undo.Step.never("It is gone."));
+        assertThat(undo.newestProperty().get()).isEqualTo(new Undo.Newest("Delete topic", false));
+    }
 }

@@ -364,12 +364,14 @@ public final class CardHeader {
             String state = NodePills.word(node.state());
             return state == null ? null : say(state);
         }
-        String age = " " + say("%s ago", NumberFormats.duration(scene.nowMs() - node.sinceMs()));
+        String age = NumberFormats.duration(scene.nowMs() - node.sinceMs());
         String state = NodeStateText.capitals(node.state());
         return switch (node.state()) {
             case RUNNING -> null;
             case PAUSED, STOPPING -> state;
-            case STOPPED, KILLED, POWER_LOST, DISK_FAILED, FAILED, UNREACHABLE -> state + age;
+            case STOPPED, KILLED, POWER_LOST, DISK_FAILED, FAILED ->
+                    state + " " + say("%s ago", age);
+            case UNREACHABLE -> state + " " + say("for %s", age);
         };
     }
 
@@ -474,7 +476,7 @@ public final class CardHeader {
     /// @return the left end of the buttons
     private double buttons(double y) {
         List<Button> buttons = buttons();
-        if (isNarrow()) {
+        if (isNarrow() && !buttons.isEmpty()) {
             buttons =
                     List.of(
                             buttons.get(

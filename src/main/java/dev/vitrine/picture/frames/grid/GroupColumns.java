@@ -340,7 +340,7 @@ final class GroupColumns {
                             box.width() - 2 * side,
                             line);
             Box second = new Box(first.x(), first.bottom() + 1, first.width(), line);
-            if (hasTwoLines && shown == 1) {
+            if (hasTwoLines && (shown == 1 || !member.isHere())) {
                 first = button(member, first, drawing.width(member.name(), TextStyle.STRONG));
             }
             double room =

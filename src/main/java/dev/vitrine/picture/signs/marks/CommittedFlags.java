@@ -113,7 +113,10 @@ record CommittedFlags(LogSlot lines, ProgressRule rule, Note note) {
             if (cells.width() < 2 * width) {
                 xs.add(Math.max(cells.x(), Math.min(pole() - width / 2, cells.right() - width)));
             }
-        } else {
+        } else if (note.isNamed()
+                || rule.flagOffset() < 0
+                || rule.flagOffset() >= lines.track().window().from()) {
+            // At the newest record, the flag of an old offset would read as no lag.
             xs.add(cells.right() - width);
         }
         return xs.stream().map(x -> LogSlot.in(line, x, width)).toList();

@@ -305,7 +305,9 @@ public record ProgressRule(StageScene scene, LogRow row, ReadCells readings) {
                 say(isNamed(Sign.COMMIT_RULE) ? "%s not done" : "%s waiting", count(from, to));
         if (from == progress().committed()
                 && progress().hasOwner()
-                && progress().clients().stream().anyMatch(each -> each.isHere() && !each.inApp())) {
+                && (scene.snapshot().isWatched()
+                        || progress().clients().stream()
+                                .anyMatch(each -> each.isHere() && !each.inApp()))) {
             // A broker does not see what a program from outside has processed.
             text = say("lag %s", grouped(to - from));
         }
