@@ -359,9 +359,10 @@ final class ClusterDetailClaims {
                 (it, truth) -> truth.replica(it.partition(), it.node()).isEmpty());
         claims.skip(
                 "tooltip REPLICA", "shown as: .*", "it describes the drawing, and not the cluster");
+        claims.skip("sign NOTE", "–", "It stands where there is no value.");
         claims.add(
                 "tooltip PARTITION",
-                "@",
+                "(?:Partition )?@",
                 (it, truth) -> truth.history.partitions.containsKey(it.word(1)));
         claims.add(
                 "tooltip PARTITION",

@@ -76,7 +76,7 @@ public final class StageLight {
         List<Shape> shapes = new ArrayList<>(drawing.shapes());
         for (DrawnElement element :
                 values.stream()
-                        .flatMap(value -> lit(value, drawing.elements()).stream())
+                        .flatMap(value -> clear(lit(value, drawing.elements()), drawing).stream())
                         .distinct()
                         .toList()) {
             Box ring = ring(element);
@@ -85,6 +85,21 @@ public final class StageLight {
                     new Shape.Plate(ring, RING_RADIUS, null, tint, RING_WIDTH, Shape.Dash.SOLID));
         }
         return new Drawing(drawing.width(), drawing.height(), shapes, drawing.elements());
+    }
+
+    /// Those whose ring runs through no text, unless all rings do.
+    private static List<DrawnElement> clear(List<DrawnElement> elements, Drawing drawing) {
+        List<DrawnElement> clear =
+                elements.stream()
+                        .filter(each ->
+                                each.role() != DrawnElement.Role.SIGN
+                                        || drawing.labels().stream()
+                                                .map(label -> label.box().inset(RING_GAP))
+                                                .noneMatch(text ->
+                                                        ring(each).overlaps(text)
+                                                                && !ring(each).contains(text)))
+                        .toList();
+        return clear.isEmpty() ? elements : clear;
     }
 
     /// The bracket of a lag is the upper edge of its element, so its ring also takes in the

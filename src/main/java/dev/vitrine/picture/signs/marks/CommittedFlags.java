@@ -114,6 +114,7 @@ record CommittedFlags(LogSlot lines, ProgressRule rule, Note note) {
                 xs.add(Math.max(cells.x(), Math.min(pole() - width / 2, cells.right() - width)));
             }
         } else if (note.isNamed()
+                || rule.isLagNamed()
                 || rule.flagOffset() < 0
                 || rule.flagOffset() >= lines.track().window().from()) {
             // At the newest record, the flag of an old offset would read as no lag.

@@ -435,4 +435,9 @@ public record ProgressRule(StageScene scene, LogRow row, ReadCells readings) {
                                         say("reset refused"))))
                 : Optional.empty();
     }
+
+    /// Whether a text refers to the group's lag, which begins at its flag.
+    public boolean isLagNamed() {
+        return isNamed(Sign.LAG);
+    }
 }
