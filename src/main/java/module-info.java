@@ -46,6 +46,8 @@ module dev.vitrine {
             javafx.graphics;
     opens dev.vitrine.ui.compare to
             javafx.fxml;
+    opens dev.vitrine.ui.edit to
+            javafx.fxml;
     opens dev.vitrine.ui.exercise to
             javafx.fxml;
     opens dev.vitrine.ui.glossary to

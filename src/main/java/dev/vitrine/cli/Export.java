@@ -10,6 +10,8 @@ import dev.vitrine.recording.Recording;
 import dev.vitrine.recording.RecordingFile;
 import dev.vitrine.ui.draw.HeadlessDrawing;
 import dev.vitrine.ui.film.RunPart;
+import dev.vitrine.ui.slide.Slide;
+import dev.vitrine.ui.slide.SlideFormat;
 import dev.vitrine.ui.web.CourseLinks;
 import dev.vitrine.ui.web.PageFile;
 import dev.vitrine.ui.web.PageTooLargeException;
@@ -34,9 +36,10 @@ import java.util.concurrent.Callable;
 @Command(
         name = "export",
         description =
-                "Write a lesson, a course or a recording as web pages that replay it. Or write the"
-                    + " events of a recording as text, one JSON object per line. If the recording"
-                    + " is cut off or corrupt, writes what can be read and exits with code 1.",
+                "Write a lesson, a course or a recording as web pages that replay it, or a step as"
+                    + " a picture. Or write the events of a recording as text, one JSON object per"
+                    + " line. If the recording is cut off or corrupt, writes what can be read and"
+                    + " exits with code 1.",
         sortOptions = false)
 final class Export implements Callable<Integer> {
     private static final Path STANDARD_OUTPUT = Path.of("-");
@@ -65,6 +68,21 @@ final class Export implements Callable<Integer> {
             description = "The file for the events; - is standard output. It replaces only events.")
     private @Nullable Path events;
 
+    @Option(
+            names = "--picture",
+            paramLabel = "FILE",
+            description =
+                    "Write the stage of one step of a lesson, for slides. The name ends with .png,"
+                            + " .svg or .gif.")
+    private @Nullable Path picture;
+
+    @Option(
+            names = "--step",
+            paramLabel = "N.N",
+            description =
+                    "The chapter and the step for --picture, such as 1.2. Default: the last step.")
+    private @Nullable String step;
+
     @Mixin private RunPartOptions part = new RunPartOptions();
 
     @Mixin private CaseOption hidden = new CaseOption();
@@ -75,6 +93,10 @@ final class Export implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
+        if (picture != null || step != null) {
+            writePicture();
+            return 0;
+        }
         Path to = html == null ? events : html;
         if (source.toString().isEmpty() || to == null || (html != null && events != null)) {
             throw new CommandException(
@@ -94,6 +116,38 @@ final class Export implements Callable<Integer> {
         }
         boolean isWhole = isRun ? writeRun(to) : isCourse ? writeCourse(to) : writeLesson(to);
         return isWhole ? 0 : ExitCodes.FAILED;
+    }
+
+    private void writePicture() throws InterruptedException {
+        Path to = picture;
+        if (to == null
+                || source.toString().isEmpty()
+                || isRecording()
+                || html != null
+                || events != null
+                || part.isGiven()) {
+            throw new CommandException(
+                    "a picture needs a lesson, as in: export kill-the-leader --step 1.2 --picture"
+                            + " slide.png");
+        }
+        SlideFormat format =
+                SlideFormat.of(to)
+                        .orElseThrow(() ->
+                                new CommandException(to + " must end with .png, .svg or .gif"));
+        in.use();
+        Lesson lesson = hidden.of(in.read(in.file(source.toString())));
+        int index = step == null ? lesson.steps() - 1 : lesson.stepNumbers().indexOf(step);
+        if (index < 0) {
+            throw new CommandException(
+                    "there is no step "
+                            + step
+                            + "; the lesson has "
+                            + String.join(", ", lesson.stepNumbers()));
+        }
+        OutputCheck.require(format.output(), to);
+        HeadlessDrawing.start();
+        Slide.playAndWrite(lesson, index, format, to);
+        spec.commandLine().getOut().println("The picture is in " + to);
     }
 
     private boolean isRecording() {

@@ -72,6 +72,7 @@ public sealed interface Action {
                     Transact _,
                     OfProgram _,
                     OfTable _,
+                    Settle _,
                     Time _ ->
                     false;
         };
@@ -184,16 +185,18 @@ public sealed interface Action {
     /// @param key the key of these records; empty for the producer's keys
     /// @param value the content of these records; empty for the producer's contents
     /// @param timestamp of these records; null for the time of sending
+    /// @param topic empty for the producer's own
     record Send(
             String producer,
             int records,
             int partition,
             String key,
             String value,
-            @Nullable UtcTime timestamp)
+            @Nullable UtcTime timestamp,
+            String topic)
             implements Action {
         public Send(String producer, int records, int partition, String key, String value) {
-            this(producer, records, partition, key, value, null);
+            this(producer, records, partition, key, value, null, "");
         }
 
         public Send(String producer, int records, int partition) {
@@ -202,7 +205,11 @@ public sealed interface Action {
 
         /// Whether the records are like all others of the producer.
         public boolean isAsPlanned() {
-            return key.isEmpty() && value.isEmpty() && timestamp == null;
+            return key.isEmpty() && value.isEmpty() && timestamp == null && topic.isEmpty();
+        }
+
+        public String topicOf(ProducerPlan plan) {
+            return topic.isEmpty() ? plan.topic() : topic;
         }
 
         @Override
@@ -214,6 +221,7 @@ public sealed interface Action {
                     + (value.isEmpty() ? "" : " \"" + value + "\"")
                     + (key.isEmpty() ? "" : " with the key " + key)
                     + (timestamp == null ? "" : " dated " + timestamp.text())
+                    + (topic.isEmpty() ? "" : " to " + topic)
                     + (partition == LessonProducer.AS_PLANNED ? "" : " to partition " + partition);
         }
     }
@@ -333,6 +341,16 @@ public sealed interface Action {
         @Override
         public String text() {
             return "kill the program";
+        }
+    }
+
+    /// Waits until elections, copying and rebalances are over. Only a lesson's player runs it.
+    ///
+    /// @param awaitsConsumers whether the groups must also have read everything
+    record Settle(boolean awaitsConsumers) implements Action {
+        @Override
+        public String text() {
+            return "wait until the cluster has settled";
         }
     }
 

@@ -62,14 +62,16 @@ public record Control(
                                     int partition,
                                     var key,
                                     var content,
-                                    var time) ->
+                                    var time,
+                                    var topic) ->
                             new Action.Send(
                                     producer,
                                     Integer.parseInt(value),
                                     partition,
                                     key,
                                     content,
-                                    time);
+                                    time,
+                                    topic);
                     case Action.Configure(var owner, String setting, var _) ->
                             new Action.Configure(owner, setting, value);
                     default -> action;
@@ -92,7 +94,8 @@ public record Control(
                                 send.partition(),
                                 field == Field.KEY ? text : send.key(),
                                 field == Field.VALUE ? text : send.value(),
-                                send.timestamp())
+                                send.timestamp(),
+                                send.topic())
                         : action);
     }
 

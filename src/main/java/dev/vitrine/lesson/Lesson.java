@@ -92,6 +92,7 @@ public record Lesson(
     /// @param racks the racks of the brokers, in order; brokers beyond the end have none
     /// @param settings settings of the brokers; they override those of the timings
     /// @param users with any, the cluster has ports for logins, and checks ACLs
+    /// @param isRepeatable whether the same brokers lead in every run
     public record Topology(
             int brokers,
             int controllers,
@@ -100,7 +101,26 @@ public record Lesson(
             List<String> users,
             List<AclRule> acls,
             List<TopicPlan> topics,
-            Clients clients) {
+            Clients clients,
+            boolean isRepeatable) {
+        /// With leaders by chance, as in Kafka.
+        public Topology(
+                int brokers,
+                int controllers,
+                List<String> racks,
+                Map<String, String> settings,
+                List<String> users,
+                List<AclRule> acls,
+                List<TopicPlan> topics,
+                Clients clients) {
+            this(brokers, controllers, racks, settings, users, acls, topics, clients, false);
+        }
+
+        private Topology repeatable() {
+            return new Topology(
+                    brokers, controllers, racks, settings, users, acls, topics, clients, true);
+        }
+
         /// What creates the users, ACLs and topics, and starts the clients.
         public List<Action> actions() {
             List<Action> all = new ArrayList<>();
@@ -327,6 +347,23 @@ public record Lesson(
                 wording);
     }
 
+    /// Only this number of its first steps, without the facts for whole chapters.
+    public Lesson upTo(int steps) {
+        List<Chapter> first = new ArrayList<>();
+        int left = steps;
+        for (Chapter chapter : chapters) {
+            if (left > 0) {
+                first.add(
+                        new Chapter(
+                                chapter.title,
+                                List.of(),
+                                chapter.steps.stream().limit(left).toList()));
+            }
+            left -= chapter.steps.size();
+        }
+        return withChapters(first);
+    }
+
     /// This lesson on two clusters. Its topology and its steps have the left value.
     public Lesson onTwoClusters(SideBySide sides) {
         return sides.left()
@@ -355,6 +392,11 @@ public record Lesson(
                 measures,
                 sideBySide,
                 wording);
+    }
+
+    /// This lesson with the same replicas and leaders in every run.
+    public Lesson repeatable() {
+        return withTopology(topology.repeatable());
     }
 
     Lesson withTopology(Topology other) {
@@ -399,7 +441,8 @@ public record Lesson(
                         topology.users,
                         topology.acls,
                         topology.topics.stream().map(each -> each.placedAsIn(snapshot)).toList(),
-                        topology.clients);
+                        topology.clients,
+                        topology.isRepeatable);
         return withTopology(placedTopology).withChapters(placed);
     }
 
@@ -532,6 +575,11 @@ public record Lesson(
                 .flatMap(chapter -> chapter.steps.stream())
                 .map(step -> step.guidance.trial())
                 .reduce(Trial.NONE, (_, later) -> later);
+    }
+
+    /// The steps of all chapters.
+    public List<Step> allSteps() {
+        return chapters.stream().flatMap(chapter -> chapter.steps.stream()).toList();
     }
 
     public int steps() {

@@ -24,7 +24,8 @@ public final class LessonCluster {
         TimingPreset.Row interval = TimingPreset.UNCLEAN_ELECTION_INTERVAL;
         Map<String, String> settings = new TreeMap<>(config.settings());
         settings.putIfAbsent(interval.setting(), Integer.toString(interval.classroomMs()));
-        return config.withSettings(settings);
+        ClusterConfig quick = config.withSettings(settings);
+        return topology.isRepeatable() ? quick.repeatable() : quick;
     }
 
     /// The nodes of a topology. Its settings override those of the timings.

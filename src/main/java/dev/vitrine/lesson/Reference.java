@@ -1,5 +1,6 @@
 package dev.vitrine.lesson;
 
+import dev.vitrine.event.TopicPartition;
 import dev.vitrine.lesson.ViewDirective.Target;
 import dev.vitrine.lesson.expression.ExpressionEvaluator;
 import dev.vitrine.projection.snapshot.Snapshot.Range;
@@ -9,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// A phrase in a step's text that refers to something on the stage. A lesson file writes it like a
@@ -32,6 +34,10 @@ public record Reference(
         List<Target> things,
         @Nullable Range offsets,
         List<Reference> ends) {
+    /// An address may have one level of parentheses: `[the leader](leader(orders-0))`.
+    public static final Pattern LINK =
+            Pattern.compile("\\[([^\\[\\]]++)]\\(((?:[^()]++|\\([^()]*+\\)){1,9})\\)");
+
     /// Without an arrow: a pin stands at the things.
     public Reference(
             String before,
@@ -67,7 +73,7 @@ public record Reference(
     }
 
     /// This reference with its present values in the text, and its present brokers.
-    Reference withValues(UnaryOperator<String> filled, ExpressionEvaluator facts) {
+    public Reference withValues(UnaryOperator<String> filled, ExpressionEvaluator facts) {
         return new Reference(
                 filled.apply(before),
                 filled.apply(phrase),
@@ -105,5 +111,10 @@ public record Reference(
             }
         }
         return marked.append(text, from, text.length()).toString();
+    }
+
+    /// The address of a replica.
+    public static String addressOf(TopicPartition partition, int broker) {
+        return partition + " on " + broker;
     }
 }

@@ -92,7 +92,8 @@ public record SettingChange(ChangeableSetting setting, String value) {
                 topology.topics().stream().map(this::in).toList(),
                 new Clients(
                         clients.producers().stream().map(each -> start(each.plan())).toList(),
-                        clients.consumers().stream().map(each -> start(each.plan())).toList()));
+                        clients.consumers().stream().map(each -> start(each.plan())).toList()),
+                topology.isRepeatable());
     }
 
     /// An action with this value, if it creates the owner of the setting or sets the setting.

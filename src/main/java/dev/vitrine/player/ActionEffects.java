@@ -104,6 +104,7 @@ final class ActionEffects {
                     Action.Acknowledge _,
                     Action.OfProgram _,
                     Action.OfTable _,
+                    Action.Settle _,
                     Action.AddBroker _,
                     Action.Command _,
                     Action.Time _ ->

@@ -1,11 +1,14 @@
 package dev.vitrine.player;
 
+import static dev.vitrine.text.Texts.say;
+
 import dev.vitrine.fault.Fault;
 import dev.vitrine.fault.TimeCommand;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.FaultTemplate;
 import dev.vitrine.lesson.Lesson.TopicPlan;
 import dev.vitrine.lesson.Wait;
+import dev.vitrine.lesson.challenge.Activity;
 import dev.vitrine.live.Cluster;
 import dev.vitrine.live.NodeStatus;
 import dev.vitrine.live.time.TimeLimit;
@@ -14,6 +17,7 @@ import dev.vitrine.projection.snapshot.RequestApi;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
+import dev.vitrine.run.LiveRun;
 import dev.vitrine.run.action.ActionExecutor;
 import dev.vitrine.run.action.CommandRunner;
 import dev.vitrine.workload.ConsumerPlan;
@@ -43,6 +47,7 @@ final class ActionRunner {
     /// How long a commit that is on its way may need to arrive.
     private static final long COMMIT_MS_MAX = 1_000;
 
+    private final LiveRun run;
     private final Cluster cluster;
     private final ActionExecutor executor;
     private final ClusterObserver observer;
@@ -55,13 +60,10 @@ final class ActionRunner {
 
     /// @param script gets the actions of the lesson
     ActionRunner(
-            Cluster cluster,
-            ActionExecutor executor,
-            ClusterObserver observer,
-            ActionEffects effects,
-            ScriptedState script) {
-        this.cluster = cluster;
-        this.executor = executor;
+            LiveRun run, ClusterObserver observer, ActionEffects effects, ScriptedState script) {
+        this.run = run;
+        this.cluster = run.cluster();
+        this.executor = run.executor();
         this.observer = observer;
         this.effects = effects;
         this.script = script;
@@ -99,7 +101,9 @@ final class ActionRunner {
 
     /// Announces and runs an action of the lesson.
     void announce(Action action, Audience audience) throws InterruptedException {
-        if (!hasEffect(action)) {
+        if (action instanceof Action.Settle) {
+            audience.onWait(say("brokers and clients to react"));
+        } else if (!hasEffect(action)) {
             audience.onAction(action.text());
         }
         try {
@@ -177,7 +181,15 @@ final class ActionRunner {
     /// @param scripted true for a step of the lesson, false for a user
     /// @throws LessonFailedException if it does not take effect
     void execute(Action action, boolean scripted) throws InterruptedException {
-        if (!hasEffect(action)) {
+        if (action instanceof Action.Settle(boolean awaitsConsumers)) {
+            Activity activity =
+                    new Activity(
+                            cluster,
+                            run.workload(),
+                            run.timings(),
+                            awaitsConsumers && run.workload().sendingProducers().isEmpty());
+            observer.await(activity::hasSettled, Activity.SETTLES_MS_MAX);
+        } else if (!hasEffect(action)) {
             awaitStopped(action);
             awaitLeft(action);
             CompletableFuture<Void> effect = executor.execute(action, scripted);
@@ -196,6 +208,9 @@ final class ActionRunner {
                                 + " is not ready: some of its partitions have no leader, or not all"
                                 + " replicas");
             }
+        } else if (action instanceof Action.Reassign) {
+            // Otherwise the election of the new preferred leader could seem needless.
+            observer.await(_ -> hasEffect(action), EFFECT_MS_MAX);
         } else if (action instanceof Action.AddBroker) {
             observer.awaitReady(READY_MAX);
         } else if (action instanceof Action.StartConsumer(var plan)

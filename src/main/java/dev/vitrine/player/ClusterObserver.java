@@ -445,9 +445,18 @@ final class ClusterObserver implements AutoCloseable {
 
     /// The state now, without reading the logs. Only the ledger is used.
     ExpressionEvaluator factsWithoutLogs() {
+        return factsWithoutLogs(named);
+    }
+
+    private ExpressionEvaluator factsWithoutLogs(Map<String, Value> names) {
         return onRight == null
-                ? new ExpressionEvaluator(withoutLogs(named))
-                : new ExpressionEvaluator(withoutLogs(named), onRight.withoutLogs(named));
+                ? new ExpressionEvaluator(withoutLogs(names))
+                : new ExpressionEvaluator(withoutLogs(names), onRight.withoutLogs(names));
+    }
+
+    /// The same, with a copy of the names.
+    ExpressionEvaluator keptFacts() {
+        return factsWithoutLogs(new TreeMap<>(named));
     }
 
     private EvaluationInput withoutLogs(Map<String, Value> names) {

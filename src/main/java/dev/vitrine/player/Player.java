@@ -96,7 +96,7 @@ public final class Player implements AutoCloseable {
         ActionLog actionLog = executor.actionLog();
         ScriptedState script = new ScriptedState(cluster, workload);
         ActionEffects effects = new ActionEffects(cluster, workload, actionLog);
-        this.runner = new ActionRunner(cluster, executor, observer, effects, script);
+        this.runner = new ActionRunner(run, observer, effects, script);
         this.repairs = new Repairs(cluster, observer, runner, script, actionLog);
         this.stepActions =
                 new StepActions(
@@ -219,6 +219,12 @@ public final class Player implements AutoCloseable {
     /// The present value of a measure. For the audience, on the player's thread.
     public Value valueOf(Measure measure) {
         return observer.facts().value(measure.value().expression());
+    }
+
+    /// Computes expressions with the present snapshot and names, also later. Only the ledger goes
+    /// on changing. For the audience, on the player's thread.
+    public ExpressionEvaluator values() {
+        return observer.keptFacts();
     }
 
     /// Gives a test of an exercise the student's program.
@@ -521,6 +527,7 @@ public final class Player implements AutoCloseable {
             long factMsMax = failure.isPresent() || repairs.hasGivenUp() ? 0 : waitMsMax;
             for (Expectation fact : step.expectations()) {
                 if (!fact.isWatched()) {
+                    announce(fact, audience);
                     add(decide(fact, beganMs, factMsMax, preview), audience);
                 }
             }
@@ -533,6 +540,16 @@ public final class Player implements AutoCloseable {
         checks.forEach(check -> add(check.result(sinceMs(beganMs)), audience));
         if (failure.isPresent()) {
             throw failure.get();
+        }
+    }
+
+    /// Tells a person which fact the step waits for.
+    private void announce(Expectation fact, Audience audience) {
+        if (audience.isPerson()
+                && challenge == null
+                && fact.when() == When.EVENTUALLY
+                && !observer.factsWithoutLogs().holds(fact.condition().expression())) {
+            audience.onWait(say("the fact “%s”", fact.text()));
         }
     }
 

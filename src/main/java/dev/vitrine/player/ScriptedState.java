@@ -72,6 +72,7 @@ final class ScriptedState {
                     Action.DeleteKey _,
                     Action.OfProgram _,
                     Action.OfTable _,
+                    Action.Settle _,
                     Action.Acknowledge _,
                     Action.Transact _,
                     Action.Time _ -> {}

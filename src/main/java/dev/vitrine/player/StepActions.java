@@ -20,6 +20,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /// Runs the actions of a step. In the student's turn the student does them, and the lesson does
 /// what is left.
@@ -115,7 +116,13 @@ final class StepActions {
 
     void run(Step step, Audience audience) throws InterruptedException {
         List<Action> left =
-                step.guidance().isStudentsTurn() ? takeTurn(step, audience) : step.actions();
+                step.guidance().isStudentsTurn()
+                        ? Stream.concat(
+                                        takeTurn(step, audience).stream(),
+                                        step.actions().stream()
+                                                .filter(Action.Settle.class::isInstance))
+                                .toList()
+                        : step.actions();
         runner.showOutputs(audience);
         repairBefore(left, audience);
         runner.prepare(left);
@@ -146,6 +153,7 @@ final class StepActions {
         for (Action action : step.actions()) {
             actions.addAll(resolve(action, audience));
         }
+        actions.removeIf(Action.Settle.class::isInstance);
         StudentTurn turn = new StudentTurn(actions, effects, cluster, workload.ledger(), actionLog);
         List<Action> open = turn.open(observer.now());
         if (turn.isOver(open, observer.now())) {

@@ -224,6 +224,7 @@ final class StudentTurn {
                     Action.SetUser _,
                     Action.SetAcl _,
                     Action.OfProgram _,
+                    Action.Settle _,
                     Action.OfTable _,
                     Action.AddBroker _,
                     Action.Command _,

@@ -22,7 +22,8 @@ record CourseActions(
         CardPictures pictures,
         LessonLayout layout,
         CourseSwitch course,
-        ExerciseSwitch exercises)
+        FullPage page,
+        EditorSwitch editor)
         implements CoursePage.Actions {
     @Override
     public void start(Path lesson) {
@@ -77,7 +78,7 @@ record CourseActions(
                 lessons.setCourse(other);
             });
         } else {
-            exercises.leave();
+            page.leave();
             lessons.setCourse(other);
         }
     }
@@ -99,7 +100,7 @@ record CourseActions(
 
     @Override
     public void explore() {
-        exercises.leave();
+        page.leave();
         lessons.exploreFreely(() -> {
             layout.explore();
             course.hide();
@@ -119,5 +120,15 @@ record CourseActions(
     @Override
     public void readPicture(Path lesson, BooleanSupplier isWanted, Consumer<CardPicture> then) {
         pictures.read(lesson, isWanted, then);
+    }
+
+    @Override
+    public boolean canEdit(Path lesson) {
+        return lessons.canEdit(lesson);
+    }
+
+    @Override
+    public void edit(Path lesson) {
+        editor.open(lesson);
     }
 }

@@ -7,17 +7,8 @@ import dev.vitrine.recording.RecordingFile;
 import dev.vitrine.ui.common.Appearance;
 import dev.vitrine.ui.common.Commands;
 import dev.vitrine.ui.common.FilePrompt;
-import dev.vitrine.ui.common.Notifications;
 import dev.vitrine.ui.common.WindowPreferences;
-import dev.vitrine.ui.course.ClusterChoice;
-import dev.vitrine.ui.course.LessonLayout;
-import dev.vitrine.ui.course.Lessons;
-import dev.vitrine.ui.course.Sessions;
 import dev.vitrine.ui.exercise.ExercisePage;
-import dev.vitrine.ui.run.TimeTravel;
-
-import javafx.scene.Node;
-import javafx.scene.layout.StackPane;
 
 import org.jspecify.annotations.Nullable;
 
@@ -26,23 +17,11 @@ import java.nio.file.Path;
 /// Shows the page of an exercise in place of the lesson view. The window has no cluster of its own
 /// meanwhile, so that the tests can have its port. On the JavaFX thread.
 final class ExerciseSwitch implements ExercisePage.Actions {
-    /// The parts of the window that an exercise takes turns with.
-    record Parts(
-            WindowRegions regions,
-            TopBar bar,
-            LessonLayout layout,
-            CourseSwitch course,
-            Lessons lessons,
-            Sessions sessions,
-            ClusterChoice choice,
-            TimeTravel travel) {}
-
-    private final Parts parts;
+    private final FullPage.Parts parts;
     private final WindowPreferences preferences;
     private final FilePrompt files;
     private final Commands commands;
-    private final StackPane place = new StackPane();
-    private final Node covered;
+    private final FullPage place;
     private Appearance.@Nullable Style style;
     private @Nullable Open open;
     private volatile Runnable clusterEnd = () -> {};
@@ -50,20 +29,16 @@ final class ExerciseSwitch implements ExercisePage.Actions {
     private record Open(ExercisePage page, ExercisePage.Source source) {}
 
     ExerciseSwitch(
-            Parts parts,
+            FullPage.Parts parts,
             WindowPreferences preferences,
             FilePrompt files,
             Commands commands,
-            Notifications notifications) {
+            FullPage place) {
         this.parts = parts;
         this.preferences = preferences;
         this.files = files;
         this.commands = commands;
-        place.setMinSize(0, 0);
-        covered = notifications.cover(place);
-        covered.setVisible(false);
-        covered.managedProperty().bind(covered.visibleProperty());
-        parts.regions.layouts().getChildren().add(covered);
+        this.place = place;
     }
 
     void applyTheme(Appearance.Style now) {
@@ -73,61 +48,47 @@ final class ExerciseSwitch implements ExercisePage.Actions {
         }
     }
 
-    boolean isShown() {
-        return covered.isVisible();
-    }
-
     /// Opens an exercise, and ends the window's cluster. Nothing runs until the student says so.
     void open(Path file, Lesson lesson) {
         close();
         ExercisePage.Source source =
-                new ExercisePage.Source(lesson, file, parts.lessons.name(file));
+                new ExercisePage.Source(lesson, file, parts.lessons().name(file));
         ExercisePage page = new ExercisePage(source, this, preferences, files, commands);
         page.kafkaPortProperty().subscribe((was, now) -> choosePort(now));
         if (style != null) {
             page.applyTheme(style);
         }
         open = new Open(page, source);
-        place.getChildren().setAll(page);
+
         show(page);
     }
 
     private void choosePort(boolean isKafkas) {
-        if (isKafkas != parts.choice.usesKafkaPort()) {
-            parts.choice.useKafkaPort(isKafkas);
+        if (isKafkas != parts.choice().usesKafkaPort()) {
+            parts.choice().useKafkaPort(isKafkas);
         }
     }
 
     private void show(ExercisePage page) {
-        parts.course.hide();
-        parts.layout.open();
-        clusterEnd = parts.sessions.end();
-        parts.layout.view().setVisible(false);
-        covered.setVisible(true);
-        covered.toFront();
-        page.kafkaPortProperty().set(parts.choice.usesKafkaPort());
-        covered.applyCss();
-        page.focus();
-    }
+        clusterEnd = place.show(page);
+        page.kafkaPortProperty().set(parts.choice().usesKafkaPort());
 
-    private void hide() {
-        covered.setVisible(false);
-        parts.layout.view().setVisible(parts.layout.isShown());
+        page.focus();
     }
 
     /// Returns from the panels to the exercise, or else to the lesson.
     void goBack() {
         Open now = open;
         if (now == null) {
-            parts.layout.open();
+            parts.layout().open();
         } else {
-            parts.sessions.askBeforeEnd(() -> show(now.page));
+            parts.sessions().askBeforeEnd(() -> show(now.page));
         }
     }
 
     @Override
     public void showLessons() {
-        parts.course.show();
+        parts.course().show();
     }
 
     /// The panels get a copy of the shown test's recording, or before the first test a new cluster.
@@ -141,7 +102,7 @@ final class ExerciseSwitch implements ExercisePage.Actions {
         if (moment == null) {
             showPanels();
             now.page.awaitEnd();
-            parts.sessions.playFreely();
+            parts.sessions().playFreely();
             return;
         }
         commands.ask(
@@ -152,31 +113,20 @@ final class ExerciseSwitch implements ExercisePage.Actions {
                         return;
                     }
                     showPanels();
-                    parts.sessions.show(copy);
-                    parts.travel.goTo(moment.ms());
+                    parts.sessions().show(copy);
+                    parts.travel().goTo(moment.ms());
                 });
     }
 
     private void showPanels() {
-        hide();
-        parts.layout.explore();
-        parts.bar.backToLesson("‹ " + say("Back to the exercise"));
-    }
-
-    /// Leaves a shown exercise for free play.
-    void leave() {
-        if (isShown()) {
-            close();
-            parts.layout.explore();
-            parts.lessons.leave();
-        }
+        place.showPanels(say("Back to the exercise"));
     }
 
     @Override
     public void onTested(int passed) {
         if (open != null) {
-            parts.lessons.keepTests(
-                    open.source.file(), passed, open.source.lesson().chapters().size());
+            parts.lessons()
+                    .keepTests(open.source.file(), passed, open.source.lesson().chapters().size());
         }
     }
 
@@ -191,8 +141,7 @@ final class ExerciseSwitch implements ExercisePage.Actions {
         if (now != null) {
             open = null;
             now.page.close();
-            place.getChildren().clear();
-            hide();
+            place.hide();
         }
     }
 }

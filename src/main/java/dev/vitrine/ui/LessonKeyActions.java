@@ -15,7 +15,7 @@ record LessonKeyActions(
         LessonLayout layout,
         LessonSidebar sidebar,
         CourseSwitch course,
-        ExerciseSwitch exercises,
+        FullPage page,
         Lecture presenter)
         implements Keys.LessonActions {
     @Override
@@ -35,7 +35,7 @@ record LessonKeyActions(
 
     @Override
     public boolean isCourseShown() {
-        return course.isShown() || exercises.isShown();
+        return course.isShown() || page.isShown();
     }
 
     @Override

@@ -39,6 +39,7 @@ record LessonViewActions(
         Supplier<LessonLayout> layout,
         Runnable onLessons,
         Runnable onPresent,
+        Consumer<Path> onEdit,
         Consumer<Headline> onWhy)
         implements LessonView.Actions {
     @Override
@@ -208,5 +209,15 @@ record LessonViewActions(
     @Override
     public void saveRun() {
         challenges.saveRun();
+    }
+
+    @Override
+    public boolean canEdit() {
+        return lessons.playing().filter(lessons::canEdit).isPresent();
+    }
+
+    @Override
+    public void edit() {
+        lessons.playing().ifPresent(onEdit);
     }
 }

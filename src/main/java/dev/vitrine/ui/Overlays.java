@@ -4,6 +4,7 @@ import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.projection.news.Headline;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.ui.compare.ComparisonSheet;
+import dev.vitrine.ui.edit.RemarksSheet;
 import dev.vitrine.ui.panel.AboutSheet;
 import dev.vitrine.ui.panel.AddPopovers;
 import dev.vitrine.ui.panel.DiscardSheet;
@@ -18,6 +19,7 @@ import javafx.scene.layout.StackPane;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.List;
 import java.util.function.Consumer;
 
 /// What covers the window until Escape or a click beside it: sheets and forms. A sheet is created
@@ -122,8 +124,18 @@ final class Overlays {
         question.focusKeep();
     }
 
+    /// @param then runs if the user accepts what a lesson leaves out
+    void askToSave(List<String> remarks, Runnable then) {
+        RemarksSheet question = new RemarksSheet(remarks, this::hideSheet, then);
+        show(question);
+        question.focusSave();
+    }
+
     boolean isFormOpen() {
-        return forms.isOpen() || sheet instanceof ComparisonSheet || sheet instanceof WhySheet;
+        return sheet instanceof RemarksSheet
+                || forms.isOpen()
+                || sheet instanceof ComparisonSheet
+                || sheet instanceof WhySheet;
     }
 
     /// @return whether something was open

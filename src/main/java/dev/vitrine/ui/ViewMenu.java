@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /// The menu for appearance and help. It is filled each time it opens.
 record ViewMenu(
@@ -30,6 +31,7 @@ record ViewMenu(
         Overlays overlays,
         Lecture lecture,
         Comparisons comparisons,
+        Supplier<List<MenuItem>> slides,
         Runnable savePicture) {
     /// @param glossary of the layout that has the button
     void fill(MenuButton button, GlossaryPanel glossary) {
@@ -101,6 +103,10 @@ record ViewMenu(
                                         ? "Save a picture…  (Cmd+S)"
                                         : "Save a picture…  (Ctrl+S)"),
                         savePicture));
+        List<MenuItem> ofStep = slides.get();
+        if (!ofStep.isEmpty()) {
+            submenu(items, say("For slides")).addAll(ofStep);
+        }
         items.add(item(say("Glossary"), glossary::toggle));
         items.add(item(say("Keyboard shortcuts  (?)"), overlays::showKeys));
         items.add(item(say("About Vitrine"), overlays::showAbout));

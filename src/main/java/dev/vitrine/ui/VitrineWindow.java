@@ -37,6 +37,7 @@ import dev.vitrine.ui.course.StartOptions;
 import dev.vitrine.ui.course.UserLessons;
 import dev.vitrine.ui.course.Watching;
 import dev.vitrine.ui.draw.DoubleClicks;
+import dev.vitrine.ui.edit.Sharing;
 import dev.vitrine.ui.export.Films;
 import dev.vitrine.ui.export.PictureExport;
 import dev.vitrine.ui.export.TextExport;
@@ -67,6 +68,7 @@ import javafx.stage.Stage;
 
 import org.jspecify.annotations.Nullable;
 
+import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.function.Consumer;
 
@@ -114,7 +116,10 @@ public final class VitrineWindow implements AutoCloseable {
     final Lecture lecture;
     private final RunFollower follower;
     final CourseSwitch course;
+    private final FullPage fullPage;
     private final ExerciseSwitch exercises;
+    private final EditorSwitch editor;
+    private final Sharing sharing;
 
     /// The glossary over the panels. The lesson view has its own.
     final GlossaryPanel glossary;
@@ -193,8 +198,14 @@ public final class VitrineWindow implements AutoCloseable {
         news = new NewsActions(view, sessions, lessons, tabs, offers, clusters);
         challenges = new Challenges(sessions, lesson, current, notifications, runFiles);
         comparisons = new Comparisons(lesson, overlays, exports, appearance);
-        UserLessons own = new UserLessons(lessons, travel, files, exports, commands, notifications);
-        timeBar.onSaveActions(own::saveActions);
+        UserLessons own =
+                new UserLessons(
+                        lessons, travel, files, overlays::askToSave, commands, notifications);
+        timeBar.onSaveActions(() -> {
+            // The inspector would cover the messages.
+            model.selectionProperty().set(null);
+            own.saveActions();
+        });
         StageRecordings stages =
                 new StageRecordings(
                         translated.withoutCourse().folder(), commands, notifications::error);
@@ -209,6 +220,7 @@ public final class VitrineWindow implements AutoCloseable {
                         this::layout,
                         this::showCourse,
                         this::present,
+                        this::edit,
                         headline -> overlays.showWhy(headline, model.snapshot()));
         layout =
                 new LessonLayout(
@@ -225,17 +237,20 @@ public final class VitrineWindow implements AutoCloseable {
         course =
                 new CourseSwitch(
                         regions, layout, view.stage(), () -> coursePage(own, stages, actions));
-        exercises =
-                new ExerciseSwitch(
-                        new ExerciseSwitch.Parts(
-                                regions, bar, layout, course, lessons, sessions, choice, travel),
-                        preferences,
-                        files,
-                        commands,
-                        notifications);
-        lessons.setOnExercise(exercises::open);
+        FullPage.Parts parts =
+                new FullPage.Parts(regions, bar, layout, course, lessons, sessions, choice, travel);
+        fullPage = new FullPage(parts, notifications);
+        exercises = new ExerciseSwitch(parts, preferences, files, commands, fullPage);
+        sharing = new Sharing(files, commands, notifications);
+        editor = new EditorSwitch(parts, fullPage, own, sharing, notifications);
+        own.setOnSaved(editor::openNew);
+        lessons.setOnExercise((file, exercise) -> {
+            editor.leave();
+            exercises.open(file, exercise);
+        });
         lessons.setOnStart(() -> {
             exercises.close();
+            editor.leave();
             course.hide();
             layout.open();
         });
@@ -301,7 +316,8 @@ public final class VitrineWindow implements AutoCloseable {
                         lessons.catalogueProperty(),
                         lessons.chosenProperty(),
                         glossary(stages),
-                        new CourseActions(lessons, own, cardPictures, layout, course, exercises),
+                        new CourseActions(
+                                lessons, own, cardPictures, layout, course, fullPage, editor),
                         notifications::cover);
         appearance.onChange(style -> page.applyTheme(style.theme(), style.factor()));
         page.offerHandIn(() -> AnswerSaving.ofCourse(actions));
@@ -346,6 +362,7 @@ public final class VitrineWindow implements AutoCloseable {
             films.setTheme(style.theme());
             layout.applyTheme(style);
             exercises.applyTheme(style);
+            editor.applyTheme(style);
             glossary.applyTheme(style.theme(), style.factor());
         });
         lesson.languageProperty().addListener((of, before, now) -> renewTexts());
@@ -366,7 +383,11 @@ public final class VitrineWindow implements AutoCloseable {
         bar.onCopied(notifications::info, view.model()::snapshot);
         bar.onLessons(course::show);
         lesson.phaseProperty().subscribe(phase -> bar.offerLessons(phase == Phase.IDLE));
-        bar.onBackToLesson(exercises::goBack);
+        bar.onBackToLesson(() -> {
+            if (!editor.goBack()) {
+                exercises.goBack();
+            }
+        });
         layout.onOpen(() -> bar.backToLesson(""));
         layout.onExplore(() ->
                 bar.backToLesson(
@@ -375,12 +396,20 @@ public final class VitrineWindow implements AutoCloseable {
                                 : "‹ " + say("Back to the lesson")));
         lessons.setOnLeave(() -> {
             exercises.close();
+            editor.leave();
             bar.backToLesson("");
         });
     }
 
     private ViewMenu viewMenu() {
-        return new ViewMenu(appearance, panels, overlays, lecture, comparisons, this::savePicture);
+        return new ViewMenu(
+                appearance,
+                panels,
+                overlays,
+                lecture,
+                comparisons,
+                () -> sharing.slides(lesson),
+                this::savePicture);
     }
 
     private void savePicture() {
@@ -421,7 +450,7 @@ public final class VitrineWindow implements AutoCloseable {
                         this::shownGlossary,
                         this::savePicture);
         LessonKeyActions lessonKeys =
-                new LessonKeyActions(lesson, lessons, layout, sidebar, course, exercises, lecture);
+                new LessonKeyActions(lesson, lessons, layout, sidebar, course, fullPage, lecture);
         new Keys(scene, runKeys, windowKeys, lessonKeys).install();
         DoubleClicks.install(scene);
     }
@@ -448,6 +477,10 @@ public final class VitrineWindow implements AutoCloseable {
 
     private void showCourse() {
         course.show();
+    }
+
+    private void edit(Path file) {
+        editor.open(file);
     }
 
     private void present() {
@@ -522,6 +555,8 @@ public final class VitrineWindow implements AutoCloseable {
     @Override
     public void close() {
         exercises.close();
+        editor.close();
+        sharing.close();
         lecture.close();
         view.stop();
         films.close();

@@ -207,6 +207,7 @@ public final class LessonProducer {
     /// @param content empty for those of the plan
     /// @param call null for records
     /// @param timestamp null for the time of sending
+    /// @param topic empty for that of the producer's plan
     /// @param whenStored runs when Kafka has stored a record of it
     private record Order(
             long records,
@@ -216,6 +217,7 @@ public final class LessonProducer {
             boolean isTombstone,
             @Nullable TransactionCall call,
             @Nullable UtcTime timestamp,
+            String topic,
             Runnable whenStored) {
         Order(
                 long records,
@@ -225,14 +227,22 @@ public final class LessonProducer {
                 boolean isTombstone,
                 @Nullable TransactionCall call,
                 @Nullable UtcTime timestamp) {
-            this(records, partition, key, content, isTombstone, call, timestamp, () -> {});
+            this(records, partition, key, content, isTombstone, call, timestamp, "", () -> {});
         }
 
         static final Order NONE = new Order(0, AS_PLANNED, "", "", false, null, null);
 
         Order rest() {
             return new Order(
-                    records - 1, partition, key, content, isTombstone, call, timestamp, whenStored);
+                    records - 1,
+                    partition,
+                    key,
+                    content,
+                    isTombstone,
+                    call,
+                    timestamp,
+                    topic,
+                    whenStored);
         }
     }
 
@@ -242,7 +252,7 @@ public final class LessonProducer {
     /// @throws WorkloadException when the producer was stopped, or has more than [#SEND_MAX]
     ///   records to send
     public void send(int records, int partition) {
-        send(records, partition, "", "", null);
+        send(records, partition, "", "", null, "");
     }
 
     /// Requests records with a key or content of their own.
@@ -250,17 +260,24 @@ public final class LessonProducer {
     /// @param key empty for the keys of the plan
     /// @param content empty for the contents of the plan
     /// @param timestamp null for the time of sending
+    /// @param topic empty for that of the producer's plan
     /// @throws WorkloadException as [#send], and when the content is too long
-    void send(int records, int partition, String key, String content, @Nullable UtcTime timestamp) {
+    void send(
+            int records,
+            int partition,
+            String key,
+            String content,
+            @Nullable UtcTime timestamp,
+            String topic) {
         ProducerPlan.checkContent(content);
-        order(new Order(records, partition, key, content, false, null, timestamp));
+        order(new Order(records, partition, key, content, false, null, timestamp, topic, () -> {}));
     }
 
     /// Requests one record, and tells when Kafka has stored it. A stopped producer ignores it.
     void send(String key, String content, Runnable whenStored) {
         synchronized (lock) {
             if (!stopping) {
-                order(new Order(1, AS_PLANNED, key, content, false, null, null, whenStored));
+                order(new Order(1, AS_PLANNED, key, content, false, null, null, "", whenStored));
             }
         }
     }
@@ -497,14 +514,18 @@ public final class LessonProducer {
     @SuppressWarnings("FutureReturnValueIgnored") // The callback gets the failure.
     private void sendOne() {
         Order order = nextOrder();
-        int to = order.partition() == AS_PLANNED ? plan.partition() : order.partition();
+        String topic = order.topic().isEmpty() ? plan.topic() : order.topic();
+        int to =
+                order.partition() == AS_PLANNED && topic.equals(plan.topic())
+                        ? plan.partition()
+                        : order.partition();
         Integer partition = to < 0 ? null : Integer.valueOf(to);
         String key = order.key().isEmpty() ? inTurn(plan.keys()) : order.key();
         String content = order.content().isEmpty() ? inTurn(plan.values()) : order.content();
         if (order.key().isEmpty() || (order.content().isEmpty() && !order.isTombstone())) {
             planned++;
         }
-        RecordId id = ledger.sending(plan.name(), plan.topic(), key);
+        RecordId id = ledger.sending(plan.name(), topic, key);
         newest.add(id, key, content);
         byte[] value =
                 order.isTombstone()
@@ -514,7 +535,7 @@ public final class LessonProducer {
         UtcTime timestamp = order.timestamp();
         long dateMs = timestamp == null ? clock.dateMs() : timestamp.epochMs();
         ProducerRecord<String, byte[]> sent =
-                new ProducerRecord<>(plan.topic(), partition, dateMs, key, value);
+                new ProducerRecord<>(topic, partition, dateMs, key, value);
         sent.headers().add(RecordId.RUN_HEADER, run);
         if (value == null) {
             sent.headers().add(RecordId.ID_HEADER, id.value("", 0));

@@ -235,6 +235,7 @@ public final class Workload implements AutoCloseable {
     /// @param key empty for the producer's keys
     /// @param content empty for the producer's contents
     /// @param timestamp null for the time of sending
+    /// @param topic empty for that of the producer's plan
     /// @throws WorkloadException as [#send], and when the content is too long
     public void send(
             String producer,
@@ -242,8 +243,9 @@ public final class Workload implements AutoCloseable {
             int partition,
             String key,
             String content,
-            @Nullable UtcTime timestamp) {
-        producer(producer).send(records, partition, key, content, timestamp);
+            @Nullable UtcTime timestamp,
+            String topic) {
+        producer(producer).send(records, partition, key, content, timestamp, topic);
     }
 
     /// Requests a tombstone for a key, to be sent at once.

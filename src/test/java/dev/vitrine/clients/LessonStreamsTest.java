@@ -44,7 +44,7 @@ class LessonStreamsTest {
                 Workload workload = kafka.workload()) {
             workload.administrator().createTopic("orders", 1, 1, Map.of());
             workload.startProducer(ProducerPlan.of("shop", "orders"));
-            workload.send("shop", 2, 0, "Ann", "soup", null);
+            workload.send("shop", 2, 0, "Ann", "soup", null, "");
             workload.startConsumer(PLAN);
             kafka.await(
                     "two committed records",
@@ -54,7 +54,7 @@ class LessonStreamsTest {
                                     && now.group("tally").isLagKnown()
                                     && now.group("tally").totalLag() == 0);
             workload.stop("tally");
-            workload.send("shop", 1, 0, "Ann", "soup", null);
+            workload.send("shop", 1, 0, "Ann", "soup", null, "");
             workload.startConsumer(PLAN);
             kafka.await("a restored count", now -> has(now, new Count(0, "Ann", 3, 2)));
 

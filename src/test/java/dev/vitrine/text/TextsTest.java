@@ -101,6 +101,7 @@ final class TextsTest {
         for (String folder :
                 List.of(
                         "lesson/challenge",
+                        "lesson/edit",
                         "lesson/expression",
                         "player",
                         "exercise",

@@ -8,6 +8,8 @@ import dev.vitrine.live.EventHub;
 import dev.vitrine.live.Subscription;
 import dev.vitrine.picture.scene.ReceivedRecords;
 import dev.vitrine.picture.scene.RecordContents;
+import dev.vitrine.player.replay.LessonFromSession;
+import dev.vitrine.player.replay.RecordedSession;
 import dev.vitrine.projection.Projector;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.recording.Recording;
@@ -41,6 +43,8 @@ import java.util.stream.Stream;
 final class FreePlay implements AutoCloseable {
     private static final int EVENTS_MAX = 1_000_000;
     private static final TimingPreset TIMINGS = TimingPreset.CLASSROOM;
+    private static final ClusterSetup SETUP =
+            StartingPoint.ORDERS.setup(ClusterSetup.DEFAULT.withPort(0)).forWindow();
 
     /// The actions so far, each with its refusal if it had one.
     final List<String> log = new CopyOnWriteArrayList<>();
@@ -61,14 +65,7 @@ final class FreePlay implements AutoCloseable {
     FreePlay() {
         EventHub hub = new EventHub();
         events = hub.open(EVENTS_MAX);
-        run =
-                LiveRun.start(
-                        StartingPoint.ORDERS
-                                .setup(ClusterSetup.DEFAULT.withPort(0))
-                                .forWindow()
-                                .config(TIMINGS, null),
-                        TIMINGS,
-                        hub);
+        run = LiveRun.start(SETUP.config(TIMINGS, null), TIMINGS, hub);
         run.cluster().awaitReady(Duration.ofMinutes(2));
         outside =
                 new Workload(run.cluster()::bootstrap, run.cluster().clientClock(), ofOutside::add);
@@ -171,5 +168,21 @@ final class FreePlay implements AutoCloseable {
 
     Offers offers(Snapshot shown) {
         return new Offers(shown, run);
+    }
+
+    /// Saves the actions so far as the window does.
+    LessonFromSession asLesson() throws InterruptedException {
+        try (Recording past = new Recording()) {
+            all.forEach(past::add);
+            return LessonFromSession.of(
+                    "Free play",
+                    SETUP.topology(),
+                    TIMINGS,
+                    RecordedSession.of(
+                            run.executor().actionLog(),
+                            past.firstMs(),
+                            past.lastMs(),
+                            ms -> past.at(past.momentAt(ms))));
+        }
     }
 }

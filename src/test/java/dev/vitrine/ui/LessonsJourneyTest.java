@@ -88,15 +88,6 @@ final class LessonsJourneyTest {
             throws IOException {
         try (OpenWindow open = OpenWindow.ofThreeBrokers()) {
             open.addOrdersAndAProducer();
-            Path mine = folder.resolve("my-first-cluster.json");
-            save(open, mine);
-            Await.until("it is listed", () -> lastLessons(open).contains("my-first-cluster"));
-            Lesson saved = LessonReader.read(mine);
-            assertThat(saved.title()).isEqualTo("My first cluster");
-            assertThat(saved.chapters().getFirst().steps())
-                    .extracting(Lesson.Step::narration)
-                    .startsWith("Create topic orders.");
-
             String before = Files.readString(SHIPPED);
             save(open, SHIPPED);
             Await.until(
@@ -104,11 +95,22 @@ final class LessonsJourneyTest {
                     () -> open.window().notifications().shown().contains("is part of Vitrine"));
             assertThat(Files.readString(SHIPPED)).isEqualTo(before);
 
+            Path mine = folder.resolve("my-first-cluster.json");
+            save(open, mine);
+            Await.until("it is listed", () -> lastLessons(open).contains("my-first-cluster"));
+            Lesson saved = LessonReader.read(mine);
+            assertThat(saved.title()).isEqualTo("My first cluster");
+            assertThat(saved.chapters().getFirst().steps())
+                    .extracting(Lesson.Step::narration)
+                    .startsWith("We create the topic orders with 3 partitions.");
+
             Path copy = folder.resolve("copy.json");
             open.means(copy);
-            open.click("#all-lessons");
+            open.agreeToDiscard();
+            open.click("#edit-lessons");
             open.click("#more-first-record");
             open.click("#copy-lesson");
+            open.click("#edit-lessons");
             Await.until(
                     "the copy is listed",
                     () -> open.window().scene().lookup("#lesson-copy") != null);

@@ -57,6 +57,7 @@ public final class Activity {
     private final Cluster cluster;
     private final Workload workload;
     private final int factor;
+    private final boolean awaitsConsumers;
     private @Nullable Progress last;
     private long sinceMs;
     private long errorsBefore;
@@ -69,6 +70,13 @@ public final class Activity {
             List<Object> groups) {}
 
     public Activity(Cluster cluster, Workload workload, TimingPreset timings) {
+        this(cluster, workload, timings, true);
+    }
+
+    /// @param awaitsConsumers false if records may still be sent and read
+    public Activity(
+            Cluster cluster, Workload workload, TimingPreset timings, boolean awaitsConsumers) {
+        this.awaitsConsumers = awaitsConsumers;
         this.cluster = cluster;
         this.workload = workload;
         this.factor = timings == TimingPreset.PRODUCTION ? PRODUCTION_FACTOR : 1;
@@ -93,6 +101,21 @@ public final class Activity {
         }
         long stillMs = hasFaults ? STILL_WITH_FAULTS_MS * factor : STILL_MS + processingMs();
         return nowMs - sinceMs < stillMs ? say("something still changes") : "";
+    }
+
+    /// Like [#next], but a cluster that cannot finish its work has settled, too.
+    public boolean hasSettled(Snapshot now) {
+        boolean isDone =
+                next(now).isEmpty()
+                        && workload.clients().stream()
+                                .map(workload::consumerPlan)
+                                .allMatch(plan ->
+                                        plan == null
+                                                || plan.group().isEmpty()
+                                                || now.hasMembers(plan.group()));
+        return isDone
+                || cluster.clock().nowMs() - sinceMs
+                        >= STILL_WITH_FAULTS_MS * factor + processingMs();
     }
 
     /// Whether something is left to do that the cluster can do, however long it has been still.
@@ -180,7 +203,9 @@ public final class Activity {
                                         || workload.isPaused(plan.name()));
         return group.state() != GroupState.STABLE
                 || !members.equals(names)
-                || (reads && group.lags().stream().anyMatch(lag -> isBehind(lag, now)));
+                || (reads
+                        && awaitsConsumers
+                        && group.lags().stream().anyMatch(lag -> isBehind(lag, now)));
     }
 
     private static boolean isBehind(Lag lag, Snapshot now) {
@@ -224,8 +249,9 @@ public final class Activity {
 
     // ---- progress ------------------------------------------------------------------------------
 
-    private static Progress progress(Snapshot now) {
+    private Progress progress(Snapshot now) {
         List<List<Integer>> isr = new ArrayList<>();
+        isr.add(List.of(now.controller().node()));
         List<Long> logEnds = new ArrayList<>();
         for (TopicView topic : now.topics()) {
             for (PartitionView partition : topic.partitions()) {
@@ -252,9 +278,11 @@ public final class Activity {
             for (Lag lag : group.lags()) {
                 TopicPartition id = lag.id();
                 groups.add(id);
-                groups.add(lag.committed());
+                groups.add(awaitsConsumers ? lag.committed() : 0);
             }
         }
-        return new Progress(isr, logEnds, clients, groups);
+        return awaitsConsumers
+                ? new Progress(isr, logEnds, clients, groups)
+                : new Progress(isr, List.of(), List.of(), groups);
     }
 }

@@ -268,6 +268,7 @@ public final class ChallengeSettings {
                     Action.Send _,
                     Action.DeleteKey _,
                     Action.OfProgram _,
+                    Action.Settle _,
                     Action.OfTable _,
                     Action.Acknowledge _,
                     Action.SetUser _,

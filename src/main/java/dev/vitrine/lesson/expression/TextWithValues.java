@@ -12,6 +12,11 @@ import java.util.stream.Stream;
 public final class TextWithValues {
     private static final Pattern BRACES = Pattern.compile("\\{([^{}]+)}");
 
+    private static final Pattern SPECIAL = Pattern.compile("[\\[\\]{}]|&(?=#)");
+
+    /// These characters by their numbers, as in HTML and Markdown.
+    private static final Pattern ESCAPE = Pattern.compile("&#(38|91|93|123|125);");
+
     private static final String NOTHING = "–";
     private static final String UNKNOWN = "?";
 
@@ -25,16 +30,26 @@ public final class TextWithValues {
     /// @param expressions by their text between the braces
     public static String of(
             String text, Map<String, ParsedExpression> expressions, ExpressionEvaluator facts) {
-        return expressions.isEmpty()
-                ? text
-                : BRACES.matcher(text)
+        return unescaped(
+                BRACES.matcher(text)
                         .replaceAll(found -> {
                             ParsedExpression inside = expressions.get(found.group(1));
                             return Matcher.quoteReplacement(
                                     inside == null
                                             ? found.group()
-                                            : text(facts.value(inside.expression())));
-                        });
+                                            : escaped(text(facts.value(inside.expression()))));
+                        }));
+    }
+
+    /// A text for a lesson file that has neither values nor references, whatever it looks like.
+    public static String escaped(String plain) {
+        return SPECIAL.matcher(plain)
+                .replaceAll(found -> "&#" + found.group().codePointAt(0) + ";");
+    }
+
+    public static String unescaped(String text) {
+        return ESCAPE.matcher(text)
+                .replaceAll(found -> Character.toString(Integer.parseInt(found.group(1))));
     }
 
     /// A value as students read it, in any language: `2`, `1, 3` or `–`.

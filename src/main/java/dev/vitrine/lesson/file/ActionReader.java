@@ -390,6 +390,7 @@ public final class ActionReader {
             }
             case "removeBroker" ->
                     new Action.RemoveBroker(fields.integerUpTo(kind, symbols.lastNode()));
+            case "settle" -> new Action.Settle(fields.text(kind).equals("all"));
             case "deleteGroup" -> new Action.DeleteGroup(fields.text(kind));
             case "configure" -> configure(fields.part(kind));
             case "reassign" -> reassign(fields.part(kind));
@@ -483,7 +484,14 @@ public final class ActionReader {
                             .formatted(records, bytes, SEND_BYTES_MAX / 1_000_000_000));
         }
         UtcTime time = fields.has("timestamp") ? fields.time("timestamp") : null;
-        return new Action.Send(producer, records, fields.integer("partition"), key, value, time);
+        return new Action.Send(
+                producer,
+                records,
+                fields.integer("partition"),
+                key,
+                value,
+                time,
+                existingTopic(fields, "topic"));
     }
 
     private Action table(SchemaFields fields) {

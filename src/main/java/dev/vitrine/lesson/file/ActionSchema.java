@@ -214,6 +214,11 @@ public final class ActionSchema {
                     "a send",
                     required("producer", new Text(), "The producer that sends the records."),
                     field(
+                            "topic",
+                            new Text(),
+                            "The topic for these records, so that one transaction can write to"
+                                    + " several. Default: the producer's topic."),
+                    field(
                             "records",
                             new Whole(1, LessonProducer.SEND_MAX).orElse(1),
                             "How many records to send. Default: 1."),
@@ -509,6 +514,11 @@ public final class ActionSchema {
                             "feed",
                             new Items(new Text(), 1, LINES_MAX),
                             "In an exercise: writes these lines to the program's standard input."),
+                    field(
+                            "settle",
+                            new OneOf(List.of("all", "exceptLag"), "all"),
+                            "Waits until elections, copying and rebalances are over; with all, also"
+                                    + " until the groups have read everything."),
                     field(
                             "addBroker",
                             new Part(NEW_BROKER),

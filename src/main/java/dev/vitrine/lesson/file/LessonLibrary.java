@@ -296,6 +296,11 @@ public final class LessonLibrary {
         return whole.startsWith(folder.toAbsolutePath().normalize()) && Files.exists(whole);
     }
 
+    /// Whether no lesson can have the name of this file.
+    public static boolean hasOtherMeaning(Path file) {
+        return OTHER_FILES.contains(FileNames.key(file));
+    }
+
     /// The lesson that the window shows first; empty if the folder has none.
     public Optional<Path> welcome() {
         return Optional.of(withoutCourse().folder.resolve(WELCOME)).filter(Files::isRegularFile);

@@ -228,6 +228,7 @@ final class LessonLinter {
 
     private void checkNow(Step step, Place place) {
         if (!step.waits().isEmpty()
+                || step.actions().stream().anyMatch(Action.Settle.class::isInstance)
                 || step.actions().stream().noneMatch(LessonLinter::hasLaterEffect)) {
             return;
         }
@@ -437,6 +438,7 @@ final class LessonLinter {
                                     Action.DeleteKey _,
                                     Action.OfProgram _,
                                     Action.OfTable _,
+                                    Action.Settle _,
                                     Action.Acknowledge _,
                                     Action.Transact _,
                                     Action.AddBroker _,

@@ -208,7 +208,8 @@ public final class LessonReader {
                 fields.parts("topics", actions::topic),
                 new Clients(
                         fields.parts("producers", actions::producer),
-                        fields.parts("consumers", actions::consumer)));
+                        fields.parts("consumers", actions::consumer)),
+                fields.isTrue("repeatable"));
     }
 
     private Chapter chapter(SchemaFields fields, int number, boolean isLast) {

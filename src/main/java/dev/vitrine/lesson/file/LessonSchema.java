@@ -40,7 +40,7 @@ public final class LessonSchema {
     private static final int LEARNT_MAX = 3;
     private static final int LESSONS_MAX = 100;
     private static final int QUESTIONS_MAX = 200;
-    private static final int CHOICES_MAX = 6;
+    public static final int CHOICES_MAX = 6;
     private static final int MINUTES_MAX = 240;
     private static final int SETTINGS_MAX = 8;
     private static final int VALUES_MAX = 10;
@@ -318,6 +318,11 @@ public final class LessonSchema {
                             "racks",
                             new Items(new Text(), 1, BROKERS_MAX),
                             "The racks of the brokers, in order."),
+                    field(
+                            "repeatable",
+                            new Bool(),
+                            "Whether checks get the same replicas, leaders and active controller in"
+                                    + " every run, as the window does. Default: false."),
                     field("settings", new Settings(), "Kafka settings of all brokers."),
                     field(
                             "users",

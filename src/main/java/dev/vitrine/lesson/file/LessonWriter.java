@@ -134,6 +134,7 @@ public final class LessonWriter {
         json.putAlways("brokers", topology.brokers());
         json.put("controllers", topology.controllers());
         json.put("racks", topology.racks());
+        json.put("repeatable", topology.isRepeatable());
         json.put("settings", topology.settings());
         json.put("users", topology.users());
         json.parts("acls", topology.acls(), RightsFields::write);
@@ -369,6 +370,7 @@ public final class LessonWriter {
             case Action.RemoveFromGroup() -> json.put("program", "removeFromGroup");
             case Action.KillProgram() -> json.put("program", "kill");
             case Action.Feed(List<String> lines) -> json.put("feed", lines);
+            case Action.Settle(boolean all) -> json.putAlways("settle", all ? "all" : "exceptLag");
             case Action.AddBroker() -> json.part("addBroker");
             case Action.RemoveBroker(int broker) -> json.put("removeBroker", broker);
             case Action.DeleteGroup(String group) -> json.put("deleteGroup", group);
@@ -378,9 +380,11 @@ public final class LessonWriter {
                             int partition,
                             var key,
                             var value,
-                            var time) -> {
+                            var time,
+                            var topic) -> {
                 FieldWriter send = json.part("send");
                 send.put("producer", producer);
+                send.put("topic", topic);
                 send.put("records", records);
                 send.put("partition", partition);
                 send.put("key", key);

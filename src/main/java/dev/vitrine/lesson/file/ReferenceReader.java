@@ -19,9 +19,6 @@ import java.util.regex.Pattern;
 
 /// Reads the [Reference]s in the texts of one step.
 final class ReferenceReader {
-    /// An address may have one level of parentheses: `[the leader](leader(orders-0))`.
-    private static final Pattern LINK =
-            Pattern.compile("\\[([^\\[\\]]++)]\\(((?:[^()]++|\\([^()]*+\\)){1,9})\\)");
 
     private static final Pattern ADDRESS =
             Pattern.compile(
@@ -60,7 +57,7 @@ final class ReferenceReader {
 
     /// A text without anything that looks like the marks of a reference.
     static String unmarked(String text) {
-        return LINK.matcher(text).replaceAll("$1");
+        return Reference.LINK.matcher(text).replaceAll("$1");
     }
 
     /// Those of all texts so far.
@@ -79,7 +76,7 @@ final class ReferenceReader {
         StringBuilder plain = new StringBuilder();
         List<Link> links = new ArrayList<>();
         int done = 0;
-        for (MatchResult link : LINK.matcher(marked.text()).results().toList()) {
+        for (MatchResult link : Reference.LINK.matcher(marked.text()).results().toList()) {
             try {
                 Address address =
                         address(new Json.Str(marked.at().plus(link.start(2)), link.group(2)));

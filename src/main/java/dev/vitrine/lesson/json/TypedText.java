@@ -24,13 +24,23 @@ public final class TypedText {
 
     /// The text for a parser of JSON. Every line keeps its number.
     static String asJson(String typed) {
-        String text = WITHOUT_MEANING.matcher(typed).replaceAll("");
+        return withoutComments(withMeaning(typed));
+    }
+
+    static String withMeaning(String typed) {
+        return WITHOUT_MEANING.matcher(typed).replaceAll("");
+    }
+
+    /// Every character keeps its position.
+    static String withoutComments(String text) {
         StringBuilder json = new StringBuilder(text.length());
         int copied = 0;
         for (Matcher part = PART.matcher(text); part.find(); ) {
             if (part.start("kept") < 0) {
                 json.append(text, copied, part.start());
-                json.append(IN_LINE.matcher(part.group()).replaceAll(" "));
+                json.append(
+                        IN_LINE.matcher(part.group())
+                                .replaceAll(each -> " ".repeat(each.group().length())));
                 copied = part.end();
             }
         }

@@ -79,14 +79,14 @@ final class ExpectedRecords {
                 remember(values, plan.topic(), plan.values());
             }
             case Action.Send send -> {
-                send(send.producer(), send.records(), send.partition(), send.key());
+                send(send.producer(), send.records(), send.partition(), send.key(), send.topic());
                 ProducerPlan plan = producers.get(send.producer());
                 if (plan != null) {
-                    remember(keys, plan.topic(), List.of(send.key()));
-                    remember(values, plan.topic(), List.of(send.value()));
+                    remember(keys, send.topicOf(plan), List.of(send.key()));
+                    remember(values, send.topicOf(plan), List.of(send.value()));
                 }
             }
-            case Action.DeleteKey(String producer, String key) -> send(producer, 1, -1, key);
+            case Action.DeleteKey(String producer, String key) -> send(producer, 1, -1, key, "");
             case Action.Transact(String producer, var call) when call != TransactionCall.BEGIN ->
                     Stream.ofNullable(producers.get(producer))
                             .forEach(plan -> count(plan.topic(), -1, ""));
@@ -95,7 +95,7 @@ final class ExpectedRecords {
         }
     }
 
-    private void send(String producer, int count, int partition, String key) {
+    private void send(String producer, int count, int partition, String key, String topic) {
         ProducerPlan plan = producers.get(producer);
         for (int i = 0; plan != null && i < Math.min(count, COUNTED_MAX); i++) {
             long number = sent.merge(producer, 1L, Long::sum) - 1;
@@ -103,7 +103,10 @@ final class ExpectedRecords {
                     key.isEmpty() && !plan.keys().isEmpty()
                             ? plan.keys().get((int) (number % plan.keys().size()))
                             : key;
-            count(plan.topic(), Math.max(partition, plan.partition()), own);
+            count(
+                    topic.isEmpty() ? plan.topic() : topic,
+                    Math.max(partition, plan.partition()),
+                    own);
         }
     }
 

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /// A partition that a client writes or reads, and the broker that it asks for that. A lesson draws
 /// one wire for each.
@@ -64,8 +65,10 @@ public record PartitionUse(String client, boolean writes, TopicPartition id, int
         Set<TopicPartition> written = new TreeSet<>();
         producer.links().forEach(link -> written.addAll(link.produced()));
         producer.delivery().attempts().forEach(each -> written.addAll(each.partitions()));
-        TopicView topic = scene.snapshot().topic(producer.topic());
-        if (topic != null) {
+        for (TopicView topic :
+                producer.topics().stream()
+                        .flatMap(name -> Stream.ofNullable(scene.snapshot().topic(name)))
+                        .toList()) {
             Produced results = producer.produced();
             boolean isAlone =
                     scene.snapshot().clients().stream()

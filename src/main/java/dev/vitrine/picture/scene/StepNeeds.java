@@ -161,6 +161,8 @@ public record StepNeeds(
             case Action.CrashClient crash -> client(crash.client());
             case Action.PauseClient pause -> client(pause.client());
             case Action.ResumeClient resume -> client(resume.client());
+            case Action.Send send when !send.topic().isEmpty() ->
+                    client(send.producer(), Stream.of(send.topic()));
             case Action.Send send -> client(send.producer());
             case Action.CreateTable(var table) -> client(table.client());
             case Action.DeleteKey delete -> client(delete.producer());
@@ -223,5 +225,13 @@ public record StepNeeds(
         return route.api().isEmpty()
                 ? route.from().isClient() || route.to().isClient()
                 : RequestApi.of(route.api()) == RequestApi.PRODUCE;
+    }
+
+    /// @param number the chapter and the step: `2.3`
+    public static StepNeeds ofStep(Lesson lesson, String number) {
+        String[] parts = number.split("\\.", -1);
+        return lesson.isChallenge()
+                ? ofChallenge(lesson)
+                : of(lesson, Integer.parseInt(parts[0]) - 1, Integer.parseInt(parts[1]) - 1);
     }
 }

@@ -82,6 +82,7 @@ public record TurnControl(
                     Action.Unawaited _,
                     Action.AddBroker _,
                     Action.OfProgram _,
+                    Action.Settle _,
                     Action.OfTable _,
                     Action.Command _,
                     Action.Break _,

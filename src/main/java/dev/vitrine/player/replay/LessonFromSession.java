@@ -1,197 +1,210 @@
 package dev.vitrine.player.replay;
 
+import static dev.vitrine.text.Texts.say;
+
 import dev.vitrine.config.BrokerSettings;
 import dev.vitrine.failure.UserFacingException;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Expectation;
-import dev.vitrine.lesson.Expectation.When;
-import dev.vitrine.lesson.FaultTemplate;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Chapter;
 import dev.vitrine.lesson.Lesson.Clients;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Lesson.Topology;
 import dev.vitrine.lesson.TimingPreset;
-import dev.vitrine.lesson.Wait;
-import dev.vitrine.lesson.expression.ParsedExpression;
-import dev.vitrine.lesson.file.LessonReader;
+import dev.vitrine.lesson.edit.ProposedFacts;
 import dev.vitrine.lesson.file.LessonSchema;
-import dev.vitrine.lesson.file.LessonWriter;
-import dev.vitrine.projection.snapshot.FaultText;
 import dev.vitrine.projection.snapshot.Snapshot;
-import dev.vitrine.run.action.ActionLog;
-import dev.vitrine.run.action.ActionLog.Done;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.LongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/// Writes a session as a lesson that anybody can play, with a step for each action. The step names
-/// the action, has the facts of its effect and waits until the cluster reaches the recorded state.
-/// This is a [SessionReplay] with texts and [ActionFacts].
-public final class LessonFromSession {
-    private static final String WATCH =
-            "Watch what each step does to leaders, in-sync replicas and logs.";
+/// Makes the steps of a lesson from what the user did in free play.
+///
+/// The [DraftSteps] are played twice. A step keeps only a sentence and facts that both runs
+/// confirm, and a step that cannot be played is left out.
+///
+/// @param remarks a sentence for each difference from free play; the user must see them before
+///   saving
+public record LessonFromSession(Lesson lesson, List<String> remarks) {
+    private static final int FACTS_MAX = 2;
 
-    private LessonFromSession() {}
+    /// After this number of steps that failed, the lesson ends before the next such step.
+    private static final int FAILED_STEPS_MAX = 4;
 
-    /// @param level as [Lesson#level]
-    /// @param topology the cluster at the start of the run
-    /// @param actionLog includes the actions of a lesson's steps
-    /// @param timings the timings of the run
-    /// @param untilMs later actions are left out
-    /// @param past returns the state of the run at a time
-    /// @throws UserFacingException with one sentence if there are no actions, or too many for a
-    ///   file
-    public static String write(
-            String title,
-            String level,
-            Topology topology,
-            TimingPreset timings,
-            ActionLog actionLog,
-            long untilMs,
-            LongFunction<Snapshot> past) {
-        List<Done> entries = actionLog.actionsUntil(untilMs);
-        if (entries.isEmpty()) {
-            throw new UserFacingException("you have not done anything yet at that point");
-        }
-        if (actionLog.fullAtMs() <= untilMs) {
-            throw new UserFacingException("the action log was already full at that point");
-        }
-        Lesson replay = SessionReplay.of(bare(topology), actionLog, untilMs, past).lesson();
-        Lesson again =
+    /// A new lesson. It takes some seconds.
+    ///
+    /// @param start the cluster with which the session began
+    /// @throws UserFacingException if there is no step, or too many
+    public static LessonFromSession of(
+            String title, Topology start, TimingPreset timings, RecordedSession session)
+            throws InterruptedException {
+        DraftSteps draft = new DraftSteps(session);
+        Lesson empty =
                 new Lesson(
                         "",
                         title,
-                        "Recorded in free play.",
-                        WATCH,
-                        level,
+                        say("Recorded in free play."),
+                        say("Watch what each step does to leaders, in-sync replicas and logs."),
+                        "basics",
                         List.of(),
                         timings,
-                        replay.topology(),
-                        replay.chapters(),
+                        topology(start, draft.setUp()),
+                        List.of(new Chapter(title, List.of(), List.of())),
                         0,
                         null,
                         null);
-        String text = LessonWriter.write(describe(again, entries, untilMs, past));
-        if (text.getBytes(StandardCharsets.UTF_8).length > LessonReader.FILE_BYTES_MAX) {
-            throw new UserFacingException("these are too many actions for one lesson");
-        }
-        return text;
+        return tried(empty, draft, session);
     }
 
-    /// The same nodes without topics and clients. Kafka's automatic leader election is off, so that
-    /// leaders do not change while a student reads.
-    private static Topology bare(Topology with) {
-        Map<String, String> settings = new TreeMap<>(with.settings());
-        settings.putIfAbsent(BrokerSettings.AUTO_LEADER_REBALANCE_ENABLE.name(), "false");
+    /// A lesson with more steps in its last chapter.
+    ///
+    /// @param session what the user did after its last step
+    public static LessonFromSession after(Lesson lesson, RecordedSession session)
+            throws InterruptedException {
+        DraftSteps draft = new DraftSteps(session);
+        return draft.steps().isEmpty()
+                ? new LessonFromSession(lesson, session.leftOut())
+                : tried(lesson.repeatable(), draft, session);
+    }
+
+    /// Kafka's automatic leader election is off, so that leaders do not change while a student
+    /// reads.
+    private static Topology topology(Topology nodes, List<Action> setUp) {
+        Map<String, String> settings = new TreeMap<>(nodes.settings());
+        settings.put(BrokerSettings.AUTO_LEADER_REBALANCE_ENABLE.name(), "false");
         return new Topology(
-                with.brokers(),
-                with.controllers(),
-                with.racks(),
+                nodes.brokers(),
+                nodes.controllers(),
+                nodes.racks(),
                 settings,
-                with.users(),
+                nodes.users(),
                 List.of(),
-                List.of(),
-                new Clients(List.of(), List.of()));
+                only(Action.CreateTopic.class, setUp).stream()
+                        .map(Action.CreateTopic::topic)
+                        .toList(),
+                new Clients(
+                        only(Action.StartProducer.class, setUp),
+                        only(Action.StartConsumer.class, setUp)),
+                true);
     }
 
-    private static Lesson describe(
-            Lesson again, List<Done> entries, long untilMs, LongFunction<Snapshot> past) {
-        Snapshot then = past.apply(untilMs);
-        ActionFacts facts = new ActionFacts();
+    private static <T> List<T> only(Class<T> kind, List<Action> actions) {
+        return actions.stream().filter(kind::isInstance).map(kind::cast).toList();
+    }
+
+    private static LessonFromSession tried(Lesson base, DraftSteps draft, RecordedSession session)
+            throws InterruptedException {
+        List<String> remarks = new ArrayList<>(session.leftOut());
+        List<DraftStep> steps = new ArrayList<>(draft.steps());
+        if (steps.size() + base.chapters().getLast().steps().size() > LessonSchema.STEPS_MAX) {
+            throw new UserFacingException(say("These are too many actions for one lesson."));
+        }
+        List<DraftRun> runs = new ArrayList<>();
+        int failures = 0;
+        while (runs.size() < 2) {
+            if (steps.isEmpty()) {
+                throw new UserFacingException(
+                        say("You have not done anything yet that a lesson can repeat."));
+            }
+            DraftRun run =
+                    DraftRun.of(
+                            with(
+                                    base,
+                                    steps.stream().map(each -> each.with(List.of(), "")).toList()));
+            int failed = run.endedSteps() - base.steps();
+            if (run.broken().isEmpty()) {
+                runs.add(run);
+            } else if (failed < 0) {
+                throw new UserFacingException(say("The run stopped early: %s.", run.broken()));
+            } else if (++failures > FAILED_STEPS_MAX) {
+                remarks.add(
+                        say(
+                                "The lesson ends before “%s” The reason: %s.",
+                                steps.get(failed).narration(), run.broken()));
+                steps.subList(failed, steps.size()).clear();
+                runs.add(run);
+            } else {
+                remarks.add(
+                        say(
+                                "This step is left out: “%s” The reason: %s.",
+                                steps.remove(failed).narration(), run.broken()));
+                runs.clear();
+            }
+        }
+        remarks.addAll(
+                otherLeaders(
+                        steps.getLast().recorded(),
+                        runs.getFirst().after(base.steps() + steps.size() - 1)));
+        return new LessonFromSession(
+                with(base, confirmed(steps, base.steps(), runs.getFirst(), runs.getLast())),
+                remarks);
+    }
+
+    private static List<Step> confirmed(
+            List<DraftStep> drafts, int skipped, DraftRun one, DraftRun other) {
         List<Step> steps = new ArrayList<>();
-        List<Step> done = again.chapters().getFirst().steps();
-        for (int i = 0; i < done.size(); i++) {
-            Done entry = entries.get(i);
-            long nextMs = i + 1 < entries.size() ? entries.get(i + 1).atMs() - 1 : untilMs;
-            List<ActionFacts.Fact> effects =
-                    facts.next(entry.action(), past.apply(entry.atMs() - 1), past.apply(nextMs));
-            steps.addAll(withText(sentence(entry.action(), then), withFacts(done.get(i), effects)));
+        boolean agree = true;
+        for (DraftStep draft : drafts) {
+            int at = skipped + steps.size();
+            agree &=
+                    one.facts(at).equals(other.facts(at))
+                            && one.isOrderly(at)
+                            && other.isOrderly(at);
+            boolean isRepeatable = agree;
+            List<Expectation> facts =
+                    one.facts(at).stream()
+                            .filter(other.facts(at)::contains)
+                            .filter(each -> isRepeatable || each.isCertain())
+                            .limit(FACTS_MAX)
+                            .map(ProposedFacts.Fact::expectation)
+                            .toList();
+            List<String> sentences =
+                    one.sentences(at).stream().filter(other.sentences(at)::contains).toList();
+            steps.add(
+                    draft.with(
+                            facts,
+                            Stream.concat(draft.sentences().stream(), sentences.stream())
+                                    .filter(sentences::contains)
+                                    .findFirst()
+                                    .orElse("")));
         }
-        Step last = again.chapters().getLast().steps().getFirst();
-        List<Action> resumed =
-                last.actions().stream().filter(each -> !(each instanceof Action.Time)).toList();
-        if (!resumed.isEmpty()) {
-            steps.addAll(
-                    withText(
-                            "The producers continue at their own rate.",
-                            with(last, "", resumed, List.of())));
-        }
-        List<Chapter> chapters = new ArrayList<>();
-        for (int from = 0; from < steps.size(); from += LessonSchema.STEPS_MAX) {
-            chapters.add(
-                    new Chapter(
-                            from == 0 ? "Recorded actions" : "More actions",
-                            List.of(),
-                            steps.subList(
-                                    from, Math.min(steps.size(), from + LessonSchema.STEPS_MAX))));
-        }
-        return again.withChapters(chapters);
-    }
-
-    /// A step whose effect was not recorded has no facts, because the next action came at once.
-    private static Step withFacts(Step step, List<ActionFacts.Fact> effects) {
-        List<Expectation> facts = new ArrayList<>();
-        step.expectations()
-                .forEach(recorded -> facts.add(fact(recorded.text(), recorded.condition())));
-        if (!facts.isEmpty()) {
-            effects.stream()
-                    .limit(Math.max(0, LessonSchema.ITEMS_MAX - facts.size()))
-                    .map(each -> fact(each.text(), new ParsedExpression(each.condition())))
-                    .toList()
-                    .reversed()
-                    .forEach(facts::addFirst);
-        }
-        return with(step, "", step.actions(), facts);
-    }
-
-    /// Another machine may be slower, so the usual time limit applies.
-    private static Expectation fact(String text, ParsedExpression condition) {
-        return new Expectation("", text, When.EVENTUALLY, condition, Wait.WITHIN_MS);
-    }
-
-    /// A step with its text. It becomes several steps if it has more actions than one step can
-    /// have.
-    private static List<Step> withText(String sentence, Step step) {
-        List<Step> steps = new ArrayList<>();
-        List<Action> left = step.actions();
-        while (left.size() > LessonSchema.ITEMS_MAX) {
-            steps.add(with(step, sentence, left.subList(0, LessonSchema.ITEMS_MAX), List.of()));
-            left = left.subList(LessonSchema.ITEMS_MAX, left.size());
-        }
-        steps.add(with(step, sentence, left, step.expectations()));
         return steps;
     }
 
-    private static Step with(
-            Step step, String sentence, List<Action> actions, List<Expectation> facts) {
-        return new Step(
-                sentence,
-                step.directive(),
-                step.lets(),
-                step.question(),
-                actions,
-                step.waits(),
-                facts,
-                step.explanation(),
-                step.variation(),
-                step.guidance());
+    /// A leader that was down in free play was about to be replaced.
+    private static List<String> otherLeaders(Snapshot recorded, Snapshot played) {
+        String others =
+                recorded.partitionsOfUsers().stream()
+                        .filter(was ->
+                                recorded.isUp(was.leader())
+                                        && Stream.ofNullable(played.partition(was.id()))
+                                                .anyMatch(is -> is.leader() != was.leader()))
+                        .map(each -> each.id().toString())
+                        .collect(Collectors.joining(", "));
+        return others.isEmpty()
+                ? List.of()
+                : List.of(
+                        say(
+                                "The lesson waits for the result of each action. It ends with other"
+                                        + " leaders for: %s.",
+                                others));
     }
 
-    // ---- words ---------------------------------------------------------------------------------
-
-    private static String sentence(Action action, Snapshot then) {
-        String sentence =
-                switch (action) {
-                    case Action.Break(FaultTemplate template) ->
-                            FaultText.in(then).of(template.fault()).toString();
-                    case Action.Time _ -> "some time passes";
-                    default -> action.text();
-                };
-        return Character.toUpperCase(sentence.charAt(0)) + sentence.substring(1) + ".";
+    private static Lesson with(Lesson base, List<Step> more) {
+        List<Chapter> chapters = new ArrayList<>(base.chapters());
+        Chapter last = chapters.removeLast();
+        chapters.add(
+                new Chapter(
+                        last.title(),
+                        last.throughout(),
+                        Stream.concat(last.steps().stream(), more.stream()).toList(),
+                        null,
+                        last.picture()));
+        return base.withChapters(chapters);
     }
 }

@@ -106,19 +106,19 @@ final class ProducerReplay {
     }
 
     List<Action> delete(Action.DeleteKey deletion) {
-        return repeat(deletion, deletion.producer(), 1);
+        return repeat(deletion, deletion.producer(), 1, "");
     }
 
     /// Repeats records with a key or content of their own.
     List<Action> send(Action.Send send) {
-        return repeat(send, send.producer(), send.records());
+        return repeat(send, send.producer(), send.records(), send.topic());
     }
 
-    private List<Action> repeat(Action action, String producer, long records) {
+    private List<Action> repeat(Action action, String producer, long records, String topic) {
         ProducerPlan plan = running.get(producer);
         if (plan != null) {
             requested.merge(plan.name(), records, Long::sum);
-            unplaced.merge(plan.topic(), records, Long::sum);
+            unplaced.merge(topic.isEmpty() ? plan.topic() : topic, records, Long::sum);
         }
         return List.of(action);
     }

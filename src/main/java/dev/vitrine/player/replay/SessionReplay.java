@@ -10,7 +10,6 @@ import dev.vitrine.lesson.Guidance;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Chapter;
 import dev.vitrine.lesson.Lesson.Step;
-import dev.vitrine.lesson.Lesson.TopicPlan;
 import dev.vitrine.lesson.Lesson.Topology;
 import dev.vitrine.lesson.SideBySide;
 import dev.vitrine.lesson.TimingPreset;
@@ -19,28 +18,22 @@ import dev.vitrine.player.StateComparison;
 import dev.vitrine.projection.snapshot.FrameTraffic;
 import dev.vitrine.projection.snapshot.FrameTraffic.Held;
 import dev.vitrine.projection.snapshot.Snapshot;
-import dev.vitrine.projection.snapshot.Snapshot.TopicView;
 import dev.vitrine.run.action.ActionLog;
 import dev.vitrine.run.action.ActionLog.Done;
-import dev.vitrine.workload.ConsumerPlan;
 import dev.vitrine.workload.ProducerPlan;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.function.LongFunction;
-import java.util.function.Predicate;
 
 /// Turns the actions of free play into a lesson that leads to the same state.
 ///
 /// 1. Each action is a step. The next step starts when the cluster has reached the recorded state,
 ///    checked with a [StateComparison], or a little later than in the first run.
-/// 2. Topics get their replicas on the same brokers, so the same brokers lead. Topics that other
-///    clients created are created, too.
+/// 2. Topics get their replicas on the same brokers, so the same brokers lead. What other clients
+///    did to topics is repeated, too ([TopicReplay]).
 /// 3. Producers send only the records of the first run, after each action ([ProducerReplay]). So
 ///    the replay is as fast as the cluster allows.
 /// 4. Frames that were delivered by their number are delivered by their route.
@@ -62,8 +55,7 @@ public final class SessionReplay {
 
     private final ProducerReplay producers = new ProducerReplay();
 
-    /// The topics that exist after the steps so far, or that a client uses.
-    private final Set<String> topics = new HashSet<>();
+    private final TopicReplay topics;
 
     /// Whether frames are held after the steps so far.
     private boolean isHolding;
@@ -74,11 +66,12 @@ public final class SessionReplay {
     private SessionReplay(
             Topology topology, List<Done> entries, long untilMs, LongFunction<Snapshot> past) {
         this.past = past;
+        this.topics = new TopicReplay(past, Snapshot.EMPTY);
         this.then = past.apply(untilMs);
         for (int i = 0; i < entries.size(); i++) {
             Done entry = entries.get(i);
             long nextMs = i + 1 < entries.size() ? entries.get(i + 1).atMs() - 1 : untilMs;
-            addEntry(entry, nextMs);
+            addEntry(entry, nextMs, untilMs);
         }
         if (steps.isEmpty()) {
             add(List.of(), then, LATE_MS);
@@ -138,13 +131,14 @@ public final class SessionReplay {
 
     // ---- steps ---------------------------------------------------------------------------------
 
-    private void addEntry(Done entry, long untilMs) {
+    private void addEntry(Done entry, long untilMs, long endMs) {
         List<Action> actions = new ArrayList<>();
         if (steps.isEmpty()) {
-            actions.addAll(created(past.apply(entry.atMs() - 1), _ -> true));
+            actions.addAll(topics.changesIn(past.apply(entry.atMs() - 1)));
         }
         Snapshot after = past.apply(untilMs);
-        actions.addAll(actionsOf(entry, after));
+        topics.placed(byRoute(entry, past), entry.atMs(), endMs)
+                .forEach(each -> actions.addAll(actionsOf(each, after)));
         if (untilMs < entry.atMs()) {
             // Between two actions in the same millisecond there was no time for an effect.
             steps.add(step(actions, List.of()));
@@ -161,8 +155,8 @@ public final class SessionReplay {
     /// The actions that repeat an action.
     ///
     /// @param after the state after the action
-    private List<Action> actionsOf(Done entry, Snapshot after) {
-        return switch (entry.action()) {
+    private List<Action> actionsOf(Action action, Snapshot after) {
+        return switch (action) {
             case Action.Send send when !send.isAsPlanned() -> producers.send(send);
             case Action.Send _, Action.Time _ -> List.of();
             case Action.PauseClient(String client) when producers.has(client) -> {
@@ -173,101 +167,28 @@ public final class SessionReplay {
                 producers.resume(client);
                 yield List.of();
             }
-            case Action.CreateTopic(TopicPlan topic) -> {
-                topics.add(topic.name());
-                yield List.of(new Action.CreateTopic(topic.placedAsIn(then).placedAsIn(after)));
-            }
-            case Action.CreatePartitions creation -> List.of(placed(creation, entry.atMs(), after));
-            // The topic is created when it appears in the recording.
-            case Action.Unawaited(Action.CreateTopic _) -> List.of();
-            case Action.DeleteTopic(String topic) -> {
-                topics.remove(topic);
-                yield List.of(entry.action());
-            }
-            case Action.StartProducer(ProducerPlan plan) ->
-                    withTopics(List.of(plan.topic()), producers.start(plan), after);
-            case Action.StartConsumer(ConsumerPlan plan) ->
-                    withTopics(plan.topics(), List.of(entry.action()), after);
+            case Action.StartProducer(ProducerPlan plan) -> producers.start(plan);
             case Action.StopClient(String client) when producers.has(client) ->
                     producers.stop(client, after);
             case Action.DeleteKey deletion -> producers.delete(deletion);
-            case Action.SendRecord(var record) ->
-                    withTopics(List.of(record.topic()), List.of(entry.action()), after);
             case Action.Break(FaultTemplate template) -> {
                 Fault fault = template.fault();
                 isHolding =
                         fault instanceof Fault.Hold
                                 || (isHolding && !(fault instanceof Fault.Release));
-                yield List.of(byRoute(entry, past));
+                yield List.of(action);
             }
-            case Action.PauseClient _,
-                    Action.ResumeClient _,
-                    Action.StopClient _,
-                    Action.CrashClient _,
-                    Action.Acknowledge _,
-                    Action.SetUser _,
-                    Action.SetAcl _,
-                    Action.Transact _,
-                    Action.OfProgram _,
-                    Action.OfTable _,
-                    Action.AddBroker _,
-                    Action.RemoveBroker _,
-                    Action.DeleteGroup _,
-                    Action.Command _,
-                    Action.Reassign _,
-                    Action.Elect _,
-                    Action.SetOffsets _,
-                    Action.Configure _,
-                    Action.Unawaited _ ->
-                    List.of(entry.action());
+            default -> List.of(action);
         };
-    }
-
-    /// Puts the replicas of the new partitions on the same brokers.
-    private Action placed(Action.CreatePartitions creation, long atMs, Snapshot after) {
-        TopicView before = past.apply(atMs - 1).topic(creation.topic());
-        TopicView made = after.topic(creation.topic());
-        if (before == null || made == null || made.partitions().size() != creation.partitions()) {
-            return creation;
-        }
-        return new Action.CreatePartitions(
-                creation.topic(),
-                creation.partitions(),
-                TopicPlan.of(made)
-                        .replicas()
-                        .subList(before.partitions().size(), creation.partitions()));
     }
 
     /// Adds a step with these actions. It then sends the records of the first run and waits for the
     /// recorded state.
     private void add(List<Action> entries, Snapshot after, long withinMs) {
         List<Action> actions = new ArrayList<>(entries);
-        actions.addAll(created(after, _ -> true));
+        actions.addAll(topics.changesIn(after));
         actions.addAll(producers.sends(after));
         steps.add(step(actions, StateComparison.facts(number(), after, isHolding, withinMs)));
-    }
-
-    /// Creates the topics of a client before it starts. Otherwise Kafka would create them on any
-    /// brokers.
-    private List<Action> withTopics(Collection<String> its, List<Action> start, Snapshot after) {
-        List<Action> actions = new ArrayList<>(created(after, topic -> its.contains(topic.name())));
-        topics.addAll(its);
-        actions.addAll(start);
-        return actions;
-    }
-
-    /// Creates missing topics, with their replicas on the same brokers.
-    private List<Action> created(Snapshot after, Predicate<TopicView> which) {
-        List<Action> created = new ArrayList<>();
-        for (TopicView topic : after.topics()) {
-            if (!topic.internal()
-                    && !topic.partitions().isEmpty()
-                    && which.test(topic)
-                    && topics.add(topic.name())) {
-                created.add(new Action.CreateTopic(TopicPlan.of(topic)));
-            }
-        }
-        return created;
     }
 
     /// The number of the next step.

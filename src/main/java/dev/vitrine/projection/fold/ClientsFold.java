@@ -24,6 +24,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// The clients of the brokers. A lesson's clients report themselves. Outside clients are known only
 /// from their requests, which also show whether they produce or consume. [ClientNames] says which
@@ -360,6 +361,9 @@ public final class ClientsFold implements Copyable {
             client.produces = true;
             runs.produced(client.name);
             link.produced.seen(about, event.atMs());
+            if (client.outside == null && !client.consumes && !client.topics.isEmpty()) {
+                about.forEach(id -> client.addTopic(id.topic()));
+            }
         } else if (role == ClientRole.CONSUMER) {
             client.consumes = true;
             link.fetched.seen(about, event.atMs());
@@ -503,6 +507,13 @@ public final class ClientsFold implements Copyable {
 
         LinkFold link(int node) {
             return links.computeIfAbsent(node, absent -> new LinkFold());
+        }
+
+        /// A step can let a producer write to another topic than its own.
+        void addTopic(String topic) {
+            if (!topics.contains(topic)) {
+                topics = Stream.concat(topics.stream(), Stream.of(topic)).toList();
+            }
         }
 
         ClientView view(long nowMs, Delivery delivery, ClientRunsFold runs) {

@@ -593,9 +593,9 @@ public record Snapshot(
             return consumes ? topics : List.of();
         }
 
-        /// Its topics as a text: `orders, payments`.
+        /// A producer's own topic, or all that a consumer reads.
         public String topic() {
-            return String.join(", ", topics);
+            return consumes || topics.isEmpty() ? String.join(", ", topics) : topics.getFirst();
         }
 
         public boolean isHere() {

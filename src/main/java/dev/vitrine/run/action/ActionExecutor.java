@@ -161,7 +161,7 @@ public final class ActionExecutor {
         if (!scripted) {
             limits.accept(action);
         }
-        return logged(action, scripted);
+        return logged(action, scripted, false);
     }
 
     /// Runs a user's action. A client that runs already is stopped first, and starts again with the
@@ -173,10 +173,11 @@ public final class ActionExecutor {
     public CompletableFuture<Void> change(Action action) {
         limits.accept(action);
         String client = action.startedClient();
-        if (workload.clients().contains(client)) {
-            logged(new Action.StopClient(client), false);
+        boolean runs = workload.clients().contains(client);
+        if (runs) {
+            logged(new Action.StopClient(client), false, false);
         }
-        return logged(action, false);
+        return logged(action, false, runs);
     }
 
     /// Runs a user's actions in order, and waits for each. After a failure, the clients that they
@@ -192,16 +193,18 @@ public final class ActionExecutor {
                 .forEach(limits);
         Map<String, Action> stopped = new LinkedHashMap<>();
         try {
+            boolean follows = false;
             for (Action action : actions) {
                 if (action instanceof Action.StopClient(String name)
                         && workload.clients().contains(name)) {
                     startOf(name).ifPresent(start -> stopped.put(name, start));
                 }
-                logged(action, false).join();
+                logged(action, false, follows).join();
+                follows = true;
             }
         } catch (RuntimeException e) {
             workload.clients().forEach(stopped::remove);
-            stopped.values().forEach(start -> logged(start, false).join());
+            stopped.values().forEach(start -> logged(start, false, true).join());
             throw e;
         }
     }
@@ -224,16 +227,16 @@ public final class ActionExecutor {
         }
     }
 
-    private CompletableFuture<Void> logged(Action action, boolean scripted) {
+    private CompletableFuture<Void> logged(Action action, boolean scripted, boolean follows) {
         if (scripted) {
-            return begunAndLogged(action, true);
+            return begunAndLogged(action, true, follows);
         }
         // Otherwise the lesson could see the effect before the log has the action. It would take
         // the effect for an accident, and offer to repair it.
         synchronized (actionLog) {
             Optional<ActionReport> report = ActionReport.of(action);
             report.filter(it -> it.action().isRequest()).ifPresent(this::publish);
-            CompletableFuture<Void> effect = begunAndLogged(action, false);
+            CompletableFuture<Void> effect = begunAndLogged(action, false, follows);
             report.filter(it -> !it.action().isRequest()).ifPresent(this::publish);
             return effect;
         }
@@ -245,11 +248,12 @@ public final class ActionExecutor {
                         Event.OUTSIDE, cluster.clock().nowMs(), report.action(), report.name()));
     }
 
-    private CompletableFuture<Void> begunAndLogged(Action action, boolean scripted) {
+    private CompletableFuture<Void> begunAndLogged(
+            Action action, boolean scripted, boolean follows) {
         long atMs = cluster.clock().nowMs();
         BothSides both = sides;
         CompletableFuture<Void> effect = both == null ? begin(action) : both.begin(action);
-        actionLog.add(new ActionLog.Done(atMs, action, scripted));
+        actionLog.add(new ActionLog.Done(atMs, action, scripted, follows));
         return effect;
     }
 
@@ -267,6 +271,7 @@ public final class ActionExecutor {
             case Action.Command command -> {
                 return commands.begin(command);
             }
+            case Action.Settle _ -> throw new ClusterException("settle works only in a lesson");
             case Action.AddBroker() -> cluster.addBroker();
             case Action.Administrative request -> sendAndWait(request);
             case Action.StartProducer(var plan) ->
@@ -285,8 +290,9 @@ public final class ActionExecutor {
                             int partition,
                             var key,
                             var value,
-                            var time) ->
-                    workload.send(producer, records, partition, key, value, time);
+                            var time,
+                            var topic) ->
+                    workload.send(producer, records, partition, key, value, time, topic);
             case Action.Acknowledge(String consumer, var type) ->
                     workload.acknowledge(consumer, type);
             case Action.DeleteKey(String producer, String key) -> workload.delete(producer, key);

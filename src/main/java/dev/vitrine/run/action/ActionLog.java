@@ -29,7 +29,13 @@ public final class ActionLog {
     ///
     /// @param atMs when the action began
     /// @param scripted true for a step of the lesson, false for the user
-    public record Done(long atMs, Action action, boolean scripted) implements Entry {}
+    /// @param follows whether one request of the user has caused it and the action before
+    public record Done(long atMs, Action action, boolean scripted, boolean follows)
+            implements Entry {
+        public Done(long atMs, Action action, boolean scripted) {
+            this(atMs, action, scripted, false);
+        }
+    }
 
     /// The student answered a question; empty for no answer.
     public record Answer(long atMs, OptionalLong answer) implements Entry {}

@@ -47,6 +47,7 @@ record ActionReport(UserAction action, String name) {
                     Action.Command _,
                     Action.Unawaited _,
                     Action.OfTable _,
+                    Action.Settle _,
                     Action.OfProgram _ ->
                     Optional.empty();
         };

@@ -90,6 +90,11 @@ public final class CoursePage extends BorderPane {
 
         void copy(Path lesson);
 
+        /// Whether the file is the user's own.
+        boolean canEdit(Path lesson);
+
+        void edit(Path lesson);
+
         /// Creates a lesson that shows what a step can do.
         void create();
 

@@ -133,7 +133,11 @@ final class LessonCard extends StackPane {
             MenuItem copy = new MenuItem(say("Copy this lesson…"));
             copy.setId("copy-lesson");
             copy.setOnAction(event -> actions.copy(entry.file()));
-            more.setContextMenu(new ContextMenu(again, copy));
+            MenuItem edit = new MenuItem(say("Edit this lesson"));
+            edit.setId("edit-lesson");
+            edit.setVisible(actions.canEdit(entry.file()));
+            edit.setOnAction(event -> actions.edit(entry.file()));
+            more.setContextMenu(new ContextMenu(again, edit, copy));
         }
         return more.getContextMenu();
     }

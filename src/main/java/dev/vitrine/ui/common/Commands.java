@@ -95,4 +95,21 @@ public final class Commands implements AutoCloseable {
     public void close() {
         background.shutdown();
     }
+
+    /// Work that waits for a cluster or a process.
+    public interface Waiting<T> {
+        T get() throws InterruptedException;
+    }
+
+    /// For [#ask], whose threads nobody interrupts.
+    public static <T> Supplier<T> waiting(Waiting<T> work) {
+        return () -> {
+            try {
+                return work.get();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new CompletionException(e);
+            }
+        };
+    }
 }

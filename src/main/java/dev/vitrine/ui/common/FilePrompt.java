@@ -34,6 +34,9 @@ public final class FilePrompt {
     private Answer answer = this::ask;
     private boolean isReplaced;
 
+    /// That of the last chosen file; null before the first.
+    private @Nullable Path lastFolder;
+
     /// @param over the window that owns the dialog
     /// @param onRefused shows why a chosen file is not written
     public FilePrompt(Supplier<Window> over, Consumer<String> onRefused) {
@@ -84,7 +87,7 @@ public final class FilePrompt {
     /// On Linux the dialog does not add the ending of the file type. If a file with the ending
     /// exists, the dialog opens again, so that it asks whether to replace that file.
     private @Nullable Path ask(ExtensionFilter kind, String fileName) {
-        Path chosen = ask(kind, fileName, null);
+        Path chosen = ask(kind, fileName, lastFolder);
         while (chosen != null && !fileName.isEmpty()) {
             Path complete = withEnding(chosen, fileName);
             if (complete.equals(chosen) || !Files.exists(complete)) {
@@ -108,7 +111,7 @@ public final class FilePrompt {
     private @Nullable Path ask(ExtensionFilter kind, String fileName, @Nullable Path folder) {
         boolean reads = fileName.isEmpty();
         FileChooser chooser = new FileChooser();
-        if (folder != null) {
+        if (folder != null && Files.isDirectory(folder)) {
             chooser.setInitialDirectory(folder.toFile());
         }
         chooser.setTitle(say(reads ? "Open: %s" : "Save: %s", say(kind.getDescription())));
@@ -119,6 +122,7 @@ public final class FilePrompt {
         }
         Window window = over.get();
         File chosen = reads ? chooser.showOpenDialog(window) : chooser.showSaveDialog(window);
+        lastFolder = chosen == null ? lastFolder : chosen.toPath().getParent();
         return chosen == null ? null : chosen.toPath();
     }
 }

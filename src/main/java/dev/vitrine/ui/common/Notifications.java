@@ -67,6 +67,12 @@ public final class Notifications {
         }
     }
 
+    /// The same for a task that the user has just started. It replaces any message.
+    public void begin(String sentence) {
+        stay.stop();
+        progress(sentence);
+    }
+
     /// The task has ended.
     public void progressEnded() {
         progress("");

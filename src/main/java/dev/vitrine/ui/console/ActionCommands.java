@@ -160,6 +160,8 @@ final class ActionCommands {
                             say("Deletes the group %s.", group),
                             Tool.CONSUMER_GROUPS,
                             new Options().add("--delete").add("--group", group).words);
+            case Action.Settle _ ->
+                    new Shown(say("Kafka does this by itself."), "# " + action.text());
             case Action.OfProgram _ ->
                     new Shown(
                             say("The test of an exercise does this to your program."),

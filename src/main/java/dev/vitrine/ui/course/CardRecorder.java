@@ -19,7 +19,6 @@ import dev.vitrine.player.Player;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.recording.Recording;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -76,18 +75,7 @@ public final class CardRecorder implements Audience {
                 named.isEmpty()
                         ? (lesson.isChallenge() ? 1 : first.size())
                         : lesson.stepNumbers().indexOf(named) + 1;
-        List<Chapter> chapters = new ArrayList<>();
-        for (Chapter chapter : lesson.chapters()) {
-            if (steps > 0) {
-                chapters.add(
-                        new Chapter(
-                                chapter.title(),
-                                List.of(),
-                                chapter.steps().stream().limit(steps).toList()));
-            }
-            steps -= chapter.steps().size();
-        }
-        return lesson.withChapters(chapters);
+        return lesson.upTo(steps);
     }
 
     private static Lesson plain(Lesson lesson, List<Step> steps) {

@@ -203,6 +203,16 @@ public final class Lessons {
         list();
     }
 
+    /// The file of the current lesson.
+    public Optional<Path> playing() {
+        return Optional.ofNullable(playing);
+    }
+
+    /// Whether a lesson is the user's own: not part of Vitrine, and not of an opened course.
+    public boolean canEdit(Path file) {
+        return !library.has(file);
+    }
+
     public boolean isPlaying() {
         return playing != null;
     }
@@ -603,7 +613,8 @@ public final class Lessons {
                         Math.min(chapter, lesson.chapters().size()),
                         diagnosis == null ? step : Math.min(step, diagnosis.faultStep()));
         keepEarlierAnswers(lesson);
-        sessions.play(lesson, begun.chapter(), begun.step());
+        // A student who goes back to a step must find the same leaders there.
+        sessions.play(lesson.repeatable(), begun.chapter(), begun.step());
     }
 
     /// The last page also counts the questions before the first step that the student sees: with
@@ -771,8 +782,8 @@ public final class Lessons {
         }
     }
 
-    /// The caller starts free play next.
-    void forgetLesson() {
+    /// The caller starts free play next, or shows another page.
+    public void forgetLesson() {
         left.run();
         playing = null;
         showWelcome(false);

@@ -5,6 +5,7 @@ import static dev.vitrine.text.Texts.say;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Topology;
+import dev.vitrine.lesson.Outcome;
 import dev.vitrine.lesson.SideBySide;
 import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.live.EventHub;
@@ -47,6 +48,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /// Starts and replaces the running cluster: for free play, a lesson or a fork. There is one at a
@@ -405,7 +407,7 @@ public final class Sessions {
     void replayFreePlay(
             Lesson replay,
             TimingPreset timings,
-            Origin origin,
+            @Nullable Origin origin,
             Function<Session, Audience> audience) {
         lessonModel.leave();
         bar.breadcrumb(() -> say("Free play"));
@@ -421,6 +423,39 @@ public final class Sessions {
                     view.showSides(started);
                     started.play(audience.apply(started), this::failed);
                 });
+    }
+
+    /// Plays a lesson without its student, and goes on as free play.
+    ///
+    /// @param then gets the time at which the user takes over
+    public void playFreelyAfter(Lesson lesson, LongConsumer then) {
+        replayFreePlay(
+                lesson.repeatable(),
+                lesson.timings(),
+                null,
+                started -> {
+                    started.setReplaying(true);
+                    return new Audience() {
+                        @Override
+                        public void onEnd(Outcome outcome) {
+                            long endMs = started.cluster().clock().nowMs();
+                            started.setReplaying(false);
+                            Platform.runLater(() -> {
+                                if (started != current.session()) {
+                                    return;
+                                }
+                                notifications.progressEnded();
+                                if (outcome.broken().isEmpty()) {
+                                    then.accept(endMs);
+                                } else {
+                                    notifications.error(
+                                            say("The run stopped early: %s.", outcome.broken()));
+                                }
+                            });
+                        }
+                    };
+                });
+        notifications.begin(say("Playing the lesson up to its end …"));
     }
 
     /// Computes something from the past. The result is dropped if another run starts meanwhile.

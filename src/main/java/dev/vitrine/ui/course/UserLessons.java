@@ -4,29 +4,39 @@ import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.exercise.CodeFiles;
+import dev.vitrine.failure.UserFacingException;
 import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.edit.EditedFile;
+import dev.vitrine.lesson.edit.LessonDocument;
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.lesson.file.LessonReader;
 import dev.vitrine.lesson.file.LessonWriter;
 import dev.vitrine.lesson.file.OwnCourse;
+import dev.vitrine.lesson.json.JsonFile;
 import dev.vitrine.live.files.FileErrors;
 import dev.vitrine.output.OutputKind;
 import dev.vitrine.player.replay.LessonFromSession;
+import dev.vitrine.player.replay.RecordedSession;
 import dev.vitrine.recording.Recording;
 import dev.vitrine.ui.common.Commands;
 import dev.vitrine.ui.common.FilePrompt;
 import dev.vitrine.ui.common.Notifications;
-import dev.vitrine.ui.export.TextExport;
 import dev.vitrine.ui.model.Catalogue;
 import dev.vitrine.ui.run.Branch.Script;
 import dev.vitrine.ui.run.TimeTravel;
 
 import javafx.stage.FileChooser.ExtensionFilter;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /// The user's own lessons: saved actions, copies and new lessons. Lessons that are part of Vitrine
 /// are never changed. All methods are for the JavaFX thread.
@@ -34,28 +44,37 @@ public final class UserLessons {
     private static final ExtensionFilter LESSON = new ExtensionFilter(english("Lesson"), "*.json");
     private static final ExtensionFilter COURSE =
             new ExtensionFilter(english("Course"), "*.zip", "*.json");
-    private static final String LEVEL_OF_FREE_PLAY = "basics";
 
     private final Lessons lessons;
     private final TimeTravel travel;
     private final FilePrompt files;
-    private final TextExport exports;
+    private final BiConsumer<List<String>, Runnable> question;
     private final Commands commands;
     private final Notifications notifications;
 
+    private Consumer<Path> onSaved = _ -> {};
+
+    /// Whether recorded steps are being tried.
+    private boolean isBusy;
+
+    /// @param question names what a lesson leaves out, and runs its argument if the user agrees
     public UserLessons(
             Lessons lessons,
             TimeTravel travel,
             FilePrompt files,
-            TextExport exports,
+            BiConsumer<List<String>, Runnable> question,
             Commands commands,
             Notifications notifications) {
         this.lessons = lessons;
         this.travel = travel;
         this.files = files;
-        this.exports = exports;
+        this.question = question;
         this.commands = commands;
         this.notifications = notifications;
+    }
+
+    public void setOnSaved(Consumer<Path> action) {
+        onSaved = action;
     }
 
     /// Adds a file that the user chooses to the course.
@@ -76,13 +95,12 @@ public final class UserLessons {
     }
 
     public void copy(Path lesson) {
-        save(
-                Catalogue.idOf(lesson) + "-copy.json",
-                to -> withPrograms(lessons.library().read(lesson), to));
+        save(Catalogue.idOf(lesson) + "-copy.json", to -> withPrograms(lesson, to));
     }
 
     /// The text of a copy. Its programs are written beside it.
-    private static String withPrograms(Lesson lesson, Path to) {
+    private String withPrograms(Path original, Path to) {
+        Lesson lesson = lessons.library().read(original);
         try {
             CodeFiles.copyBeside(lesson.code(), to);
         } catch (IOException e) {
@@ -92,7 +110,10 @@ public final class UserLessons {
                             to.resolveSibling(""), FileErrors.whyNotWritten(e)),
                     e);
         }
-        return LessonWriter.write(lesson);
+        String translated = LessonWriter.write(lesson);
+        return translated.equals(LessonWriter.write(LessonReader.read(original)))
+                ? JsonFile.text(original, LessonReader.FILE_BYTES_MAX)
+                : translated;
     }
 
     /// Creates a lesson that shows what a step can do.
@@ -110,21 +131,72 @@ public final class UserLessons {
                                     + " in this window."));
             return;
         }
+        Supplier<RecordedSession> session = recorded(script, travel.recording().firstMs());
+        Path to = isBusy ? null : choose("my-lesson.json");
+        if (to != null) {
+            tryOut(
+                    () ->
+                            LessonFromSession.of(
+                                    title(to), script.topology(), script.timings(), session.get()),
+                    lesson -> write(to, () -> LessonWriter.write(lesson)));
+        }
+    }
+
+    /// Adds the user's actions to a lesson that the shown run has played.
+    ///
+    /// @param fromMs when its last step ended
+    public void extend(Lesson lesson, long fromMs, Consumer<Lesson> then) {
+        Script script = travel.branches().shown().script();
+        if (script == null || travel.branches().shown().origin() != null) {
+            question.accept(
+                    List.of(
+                            say(
+                                    "This is not the run that played the lesson, so no steps are"
+                                            + " added.")),
+                    () -> then.accept(lesson));
+        } else if (!isBusy) {
+            Supplier<RecordedSession> session = recorded(script, fromMs);
+            tryOut(() -> LessonFromSession.after(lesson, session.get()), then);
+        }
+    }
+
+    private Supplier<RecordedSession> recorded(Script script, long fromMs) {
         Recording run = travel.recording();
         long untilMs = travel.pastMs().orElse(run.lastMs());
-        save(
-                "my-actions.json",
-                to ->
-                        LessonFromSession.write(
-                                title(to),
-                                script.lesson() == null
-                                        ? LEVEL_OF_FREE_PLAY
-                                        : script.lesson().level(),
-                                script.topology(),
-                                script.timings(),
-                                script.actionLog(),
-                                untilMs,
-                                ms -> run.at(run.momentAt(ms))));
+        return () ->
+                RecordedSession.of(
+                        script.actionLog(), fromMs, untilMs, ms -> run.at(run.momentAt(ms)));
+    }
+
+    private void tryOut(Commands.Waiting<LessonFromSession> steps, Consumer<Lesson> then) {
+        isBusy = true;
+        notifications.begin(
+                say(
+                        "Playing your actions twice, to find what holds each time. This can take a"
+                                + " minute …"));
+        commands.ask(
+                Commands.waiting(steps),
+                made -> {
+                    isBusy = false;
+                    notifications.progressEnded();
+                    Runnable accepted =
+                            () -> {
+                                try {
+                                    then.accept(made.lesson());
+                                } catch (UserFacingException e) {
+                                    notifications.failed(e);
+                                }
+                            };
+                    if (made.remarks().isEmpty()) {
+                        accepted.run();
+                    } else {
+                        question.accept(made.remarks(), accepted);
+                    }
+                },
+                failure -> {
+                    isBusy = false;
+                    notifications.failed(failure);
+                });
     }
 
     /// `my-failover.json` is called `My failover`.
@@ -137,25 +209,37 @@ public final class UserLessons {
 
     /// @param text creates the lesson's text for a file; fails with a sentence
     private void save(String fileName, Function<Path, String> text) {
-        Path to = files.toWrite(OutputKind.LESSON, LESSON, fileName);
-        if (to == null) {
-            return;
+        Path to = choose(fileName);
+        if (to != null) {
+            write(to, () -> text.apply(to));
         }
-        if (lessons.library().has(to)) {
+    }
+
+    private @Nullable Path choose(String fileName) {
+        Path to = files.toWrite(OutputKind.LESSON, LESSON, fileName);
+        if (to != null && lessons.library().has(to)) {
             notifications.error(
                     say(
                             "%s is part of Vitrine and can't be changed. Choose another name or"
                                     + " folder.",
                             to.getFileName()));
-            return;
+            return null;
         }
+        return to;
+    }
+
+    /// Writes nothing that Vitrine would refuse to read.
+    private void write(Path to, Supplier<String> text) {
         commands.ask(
-                () -> text.apply(to),
-                lesson -> {
-                    if (exports.write(to, lesson)) {
-                        lessons.open(to);
-                        commands.run(() -> lessons.library().writeSchema(to));
-                    }
+                () -> {
+                    EditedFile.write(LessonDocument.of(to, text.get()));
+                    return to.toAbsolutePath().normalize();
+                },
+                file -> {
+                    lessons.open(file);
+                    notifications.info(say("Saved: %s", file));
+                    onSaved.accept(file);
+                    commands.run(() -> lessons.library().writeSchema(file));
                 });
     }
 }

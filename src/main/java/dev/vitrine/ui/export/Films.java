@@ -11,7 +11,6 @@ import dev.vitrine.ui.common.Commands;
 import dev.vitrine.ui.common.FilePrompt;
 import dev.vitrine.ui.common.Notifications;
 import dev.vitrine.ui.draw.OffscreenRenderer;
-import dev.vitrine.ui.film.DatedStage;
 import dev.vitrine.ui.film.FilmKind;
 import dev.vitrine.ui.film.FilmPlan;
 import dev.vitrine.ui.film.Filming;
@@ -100,7 +99,7 @@ public final class Films {
         Recording run = travel.recording();
         OffscreenRenderer renderer =
                 new OffscreenRenderer(
-                        new DatedStage(run.firstMs(), stage.chosen()),
+                        new DatedStage(run.firstMs(), stage.chosen()).withRecordsOf(run),
                         model.selectionProperty().get(),
                         theme,
                         plan.width(),

@@ -6,6 +6,7 @@ import static dev.vitrine.text.Texts.say;
 import dev.vitrine.output.OutputKind;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 
 /// The file format of a film.
@@ -41,7 +42,7 @@ public enum FilmKind {
     /// @throws IOException when nothing can be written there
     Film open(Path file, int stayMs) throws IOException {
         return switch (this) {
-            case GIF -> new GifFilm(file, stayMs);
+            case GIF -> new GifFilm(Files.newOutputStream(file), stayMs);
             case PNG -> new PngFilm(file);
         };
     }

@@ -7,8 +7,6 @@ import java.awt.image.IndexColorModel;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Arrays;
 
 import javax.imageio.IIOImage;
@@ -25,7 +23,7 @@ import javax.imageio.stream.MemoryCacheImageOutputStream;
 ///
 /// Of each picture it writes only the pixels that changed, with a palette of their own. Little
 /// changes between two pictures, so hardly any colour is lost, and the rest does not flicker.
-final class GifFilm implements Film {
+public final class GifFilm implements Film {
     private static final String FORMAT = "javax_imageio_gif_image_1.0";
 
     /// A GIF counts in hundredths of a second.
@@ -45,9 +43,9 @@ final class GifFilm implements Film {
     private int[] before = {};
 
     /// @param stayMs how long each picture is shown
-    GifFilm(Path to, int stayMs) throws IOException {
+    public GifFilm(OutputStream to, int stayMs) throws IOException {
         delay = Integer.toString(stayMs / TICK_MS);
-        file = new BufferedOutputStream(Files.newOutputStream(to));
+        file = new BufferedOutputStream(to);
         out = new MemoryCacheImageOutputStream(file);
         writer = ImageIO.getImageWritersByFormatName("gif").next();
         writer.setOutput(out);

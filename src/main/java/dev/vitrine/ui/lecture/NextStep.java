@@ -3,6 +3,7 @@ package dev.vitrine.ui.lecture;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Question;
+import dev.vitrine.lesson.expression.TextWithValues;
 
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +45,6 @@ record NextStep(String narration, String question) {
         for (String value : step.guidance().values().keySet()) {
             known = known.replace("{" + value + "}", LATER);
         }
-        return known;
+        return TextWithValues.unescaped(known);
     }
 }

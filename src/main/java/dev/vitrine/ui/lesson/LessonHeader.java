@@ -22,6 +22,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /// The line above the stage: the way to the lessons, the progress, and the way to explore.
 final class LessonHeader extends HBox {
@@ -36,6 +37,8 @@ final class LessonHeader extends HBox {
     private final ToggleButton words = new ToggleButton();
     private final Button hint = new Button();
     private final Button startOver = new Button();
+    private final Button edit = new Button();
+    private final BooleanSupplier canEdit;
     private final Button present = new Button();
     private final Button explore = new Button();
     private final MenuButton language = new MenuButton();
@@ -61,6 +64,9 @@ final class LessonHeader extends HBox {
         hint.setOnAction(event -> model.challenge().showHint());
         startOver.setId("start-over");
         startOver.setOnAction(event -> actions.goTo(1, 1));
+        canEdit = actions::canEdit;
+        edit.setId("to-editor");
+        edit.setOnAction(event -> actions.edit());
         present.setId("present");
         present.setOnAction(event -> actions.present());
         language.setId("language");
@@ -69,7 +75,7 @@ final class LessonHeader extends HBox {
         getChildren()
                 .addAll(
                         lessons, title, progress, gap, hint, startOver, halfSpeed, checks, words,
-                        present, language, explore, look);
+                        edit, present, language, explore, look);
         getChildren().add(getChildren().indexOf(hint), new CaseControls(model, actions));
         explore.disableProperty().bind(model.diagnosis().hiddenProperty());
         checks.disableProperty().bind(model.diagnosis().hiddenProperty());
@@ -129,6 +135,8 @@ final class LessonHeader extends HBox {
         halfSpeed.setText(say("½ speed"));
         checks.setText(say("Checks"));
         words.setText(say("Words"));
+        edit.setText(say("Edit"));
+        show(edit, !isNarrow && canEdit.getAsBoolean());
         present.setText(say("Present"));
         show(present, welcome == null && !isNarrow);
         show(progress, !isNarrow);

@@ -151,6 +151,11 @@ public final class LessonView extends BorderPane {
         /// Shows the lesson to a class.
         void present();
 
+        /// Whether the lesson is the user's own.
+        boolean canEdit();
+
+        void edit();
+
         /// Opens the sheet that varies a setting of the lesson.
         void measure();
 

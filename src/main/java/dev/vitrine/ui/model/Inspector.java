@@ -267,7 +267,7 @@ record Inspector(
                             Severity.WARNING));
         }
         addUnlessEmpty(details, say("Software"), client.software());
-        addUnlessEmpty(details, say("Topic"), client.topic());
+        addUnlessEmpty(details, say("Topic"), String.join(", ", client.topics()));
         addUnlessEmpty(details, say("Group"), client.group());
         details.addAll(seenOf(client));
         client.settings().forEach((key, value) -> details.add(Detail.of(key, value)));

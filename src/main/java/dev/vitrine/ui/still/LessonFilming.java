@@ -23,6 +23,7 @@ import dev.vitrine.tools.ToolCommand;
 import dev.vitrine.ui.course.StepReplay;
 import dev.vitrine.ui.draw.HeadlessDrawing;
 import dev.vitrine.ui.run.RunSpan;
+import dev.vitrine.ui.slide.LessonRecording;
 import dev.vitrine.ui.theme.Theme;
 import dev.vitrine.ui.web.LessonPage;
 import dev.vitrine.ui.web.PageFormat;

@@ -16,6 +16,7 @@ import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.film.RunPart;
 import dev.vitrine.ui.run.RunSpan;
 import dev.vitrine.ui.run.StillRecords;
+import dev.vitrine.ui.slide.StillSnapshots;
 import dev.vitrine.ui.web.PageFormat;
 
 import org.jspecify.annotations.Nullable;

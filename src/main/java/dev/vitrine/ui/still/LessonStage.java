@@ -28,6 +28,7 @@ import dev.vitrine.ui.draw.HeadlessDrawing;
 import dev.vitrine.ui.handout.Figure;
 import dev.vitrine.ui.handout.LessonTranscript;
 import dev.vitrine.ui.run.StillRecords;
+import dev.vitrine.ui.slide.StillSnapshots;
 import dev.vitrine.ui.theme.Theme;
 
 import org.jspecify.annotations.Nullable;
@@ -93,18 +94,10 @@ public final class LessonStage implements LessonTranscript.Stage {
         guidance = step.guidance();
         actions = step.actions();
         references = List.of();
-        needs = needsAt(number);
+        needs = StepNeeds.ofStep(lesson, number);
         if (terms != null) {
             terms.addAll(step.guidance().introduces());
         }
-    }
-
-    private StepNeeds needsAt(String number) {
-        if (lesson.isChallenge()) {
-            return StepNeeds.ofChallenge(lesson);
-        }
-        String[] parts = number.split("\\.");
-        return StepNeeds.of(lesson, Integer.parseInt(parts[0]) - 1, Integer.parseInt(parts[1]) - 1);
     }
 
     /// What the texts of the step refer to. Some signs are drawn only for a reference.

@@ -25,6 +25,7 @@ import dev.vitrine.ui.course.Pacing;
 import dev.vitrine.ui.draw.HeadlessDrawing;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Prompt;
+import dev.vitrine.ui.slide.StillSnapshots;
 
 import org.jspecify.annotations.Nullable;
 

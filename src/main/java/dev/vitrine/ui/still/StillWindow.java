@@ -23,6 +23,7 @@ import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.draw.Picture;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.run.StillRecords;
+import dev.vitrine.ui.slide.StillSnapshots;
 import dev.vitrine.ui.theme.Theme;
 import dev.vitrine.workload.ConsumerHistory;
 

@@ -105,7 +105,14 @@ final class LessonWriterTest {
                                 ConsumerPlan.of("billing", "billing", "orders")
                                         .withOutput(new Output("order", "billing"))),
                         new Action.Send("shop", 5, 1),
-                        new Action.Send("shop", 1, 0, "", "", UtcTime.parse("2025-03-03T08:30:05")),
+                        new Action.Send(
+                                "shop",
+                                1,
+                                0,
+                                "",
+                                "",
+                                UtcTime.parse("2025-03-03T08:30:05"),
+                                "orders"),
                         new Action.Send("shop", 5, LessonProducer.AS_PLANNED),
                         new Action.Send("shop", 1, 0, "a", "3 salads"),
                         new Action.DeleteKey("shop", "a"),
@@ -114,6 +121,8 @@ final class LessonWriterTest {
                         new Action.CreateTable(
                                 new TablePlan("outbox", "shop", TablePlan.Kind.OUTBOX)),
                         new Action.Insert(List.of("outbox"), "a", "1 soup"),
+                        new Action.Settle(true),
+                        new Action.Settle(false),
                         new Action.SetUser("ann", true),
                         new Action.SetAcl(
                                 new AclRule(

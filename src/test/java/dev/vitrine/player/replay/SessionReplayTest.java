@@ -147,15 +147,18 @@ final class SessionReplayTest {
             return SessionReplay.of(topology, live.executor().actionLog(), untilMs, this::at);
         }
 
-        String transcript(long untilMs) {
-            return LessonFromSession.write(
-                    "What I did",
-                    "basics",
-                    topology,
-                    live.timings(),
-                    live.executor().actionLog(),
-                    untilMs,
-                    this::at);
+        String transcript(long untilMs) throws InterruptedException {
+            return LessonWriter.write(
+                    LessonFromSession.of(
+                                    "What I did",
+                                    topology,
+                                    live.timings(),
+                                    RecordedSession.of(
+                                            live.executor().actionLog(),
+                                            recording.firstMs(),
+                                            untilMs,
+                                            this::at))
+                            .lesson());
         }
 
         @Override
@@ -357,13 +360,13 @@ final class SessionReplayTest {
 
             assertThat(LessonValidator.read(Path.of("what-i-did.json"), text).warnings()).isEmpty();
             assertThat(lesson.chapters().getFirst().steps())
-                    .extracting(Lesson.Step::narration)
+                    .extracting(step ->
+                            step.narration().replaceFirst(" shop sends \\d+ records?\\.", ""))
                     .containsExactly(
-                            "Create topic orders.",
-                            "Start producer shop on orders, acks=all.",
-                            "Broker 2 is killed.",
-                            "Broker 2 is started again.",
-                            "The producers continue at their own rate.");
+                            "We create the topic orders with 3 partitions.",
+                            "shop starts to write to orders, with acks=all.",
+                            "We kill broker 2.",
+                            "We start broker 2 again.");
             try (Run again = new Run(lesson)) {
                 assertThat(again.facts).allMatch(FactResult::holds);
                 List<String> facts =
@@ -373,9 +376,7 @@ final class SessionReplayTest {
                                 "Topic orders has 3 partitions.",
                                 "Broker 2 is down.",
                                 "Broker 2 runs.",
-                                "All replicas of orders-0 are in sync.")
-                        .anyMatch(
-                                fact -> fact.matches("At least \\d+ records of shop are stored."));
+                                "orders-0 has 3 in-sync replicas.");
                 assertThat(facts.stream().filter(each -> each.contains(" is the leader of ")))
                         .hasSize(led);
             }
@@ -385,7 +386,7 @@ final class SessionReplayTest {
     /// The consumer has read everything before it crashes. So the lag after that is known. When the
     /// actions are repeated, it is still a member when the offsets are to be set.
     @Test
-    void savedFreePlayHasTheLagsOfGroups() throws InterruptedException {
+    void savedFreePlayReachesTheLagsOfGroups() throws InterruptedException {
         try (Run run = new Run(FREE_PLAY)) {
             run.perform(topic(1));
             run.await(now -> isLed(now, 3));
@@ -411,13 +412,7 @@ final class SessionReplayTest {
 
             try (Run again = new Run(lesson)) {
                 assertThat(again.facts).allMatch(FactResult::holds);
-                assertThat(again.facts)
-                        .extracting(result -> result.fact().text())
-                        .filteredOn(text -> text.startsWith("The lag"))
-                        .containsExactly(
-                                "The lag of group tills is 0.",
-                                "The lag of group tills is at least 5.",
-                                "The lag of group tills is at least 15.");
+                assertThat(again.steps).map(SessionReplayTest::lag).endsWith(0L, 0L, 5L, 15L);
             }
         }
     }
@@ -438,7 +433,9 @@ final class SessionReplayTest {
 
             Lesson lesson = LessonReader.read("mine.json", run.transcript(untilMs));
 
-            assertThat(lesson.topology().topics()).isEmpty();
+            assertThat(lesson.topology().topics())
+                    .extracting(TopicPlan::name)
+                    .containsExactly("orders");
             try (Run again = new Run(lesson)) {
                 assertThat(again.facts).isNotEmpty().allMatch(FactResult::holds);
                 assertThat(end(again.steps.getLast(), 0)).isEqualTo(10);

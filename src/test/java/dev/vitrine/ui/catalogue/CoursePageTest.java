@@ -63,6 +63,14 @@ final class CoursePageTest {
     /// All lessons except `join` have a picture.
     private final class Actions implements CoursePage.Actions {
         @Override
+        public boolean canEdit(Path lesson) {
+            return false;
+        }
+
+        @Override
+        public void edit(Path lesson) {}
+
+        @Override
         public void start(Path lesson) {
             asked.add("start " + lesson);
         }

@@ -7,7 +7,7 @@ import dev.vitrine.event.Reason;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.picture.StageLayout;
 import dev.vitrine.projection.snapshot.Subject;
-import dev.vitrine.ui.film.DatedStage;
+import dev.vitrine.ui.export.DatedStage;
 
 import org.jspecify.annotations.Nullable;
 

@@ -9,7 +9,7 @@ import dev.vitrine.recording.Recording;
 import dev.vitrine.ui.Fx;
 import dev.vitrine.ui.draw.OffscreenRenderer;
 import dev.vitrine.ui.draw.Picture;
-import dev.vitrine.ui.film.DatedStage;
+import dev.vitrine.ui.export.DatedStage;
 import dev.vitrine.ui.film.FilmKind;
 import dev.vitrine.ui.film.FilmPlan;
 import dev.vitrine.ui.film.Filming;

@@ -17,6 +17,7 @@ import dev.vitrine.player.SnapshotFeed;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.ui.draw.HeadlessDrawing;
 import dev.vitrine.ui.draw.Picture;
+import dev.vitrine.ui.slide.LessonRecording;
 import dev.vitrine.ui.theme.Theme;
 import dev.vitrine.ui.web.PageFormat;
 

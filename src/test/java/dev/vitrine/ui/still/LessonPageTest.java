@@ -16,6 +16,7 @@ import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.draw.HeadlessDrawing;
 import dev.vitrine.ui.draw.Picture;
 import dev.vitrine.ui.handout.Sheet;
+import dev.vitrine.ui.slide.LessonRecording;
 import dev.vitrine.ui.theme.Theme;
 import dev.vitrine.ui.web.Browser;
 import dev.vitrine.ui.web.CourseLinks;

@@ -7,6 +7,7 @@ import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.player.Audience;
 import dev.vitrine.player.Player;
 import dev.vitrine.recording.RecordingFile;
+import dev.vitrine.ui.slide.LessonRecording;
 
 import java.nio.file.Path;
 

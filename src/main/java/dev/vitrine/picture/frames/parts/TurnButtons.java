@@ -102,6 +102,7 @@ public final class TurnButtons {
                     Action.Send _,
                     Action.DeleteKey _,
                     Action.OfProgram _,
+                    Action.Settle _,
                     Action.Acknowledge _,
                     Action.Transact _ ->
                     false;

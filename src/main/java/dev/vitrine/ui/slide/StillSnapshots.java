@@ -1,4 +1,4 @@
-package dev.vitrine.ui.still;
+package dev.vitrine.ui.slide;
 
 import dev.vitrine.lesson.Guidance;
 import dev.vitrine.lesson.challenge.Activity;
@@ -33,7 +33,7 @@ import java.util.function.Supplier;
 /// The snapshots for still pictures of a lesson. They do not depend on how fast the computer is:
 /// the cluster has come to rest, and closed clients stay however long ago they closed. If the texts
 /// of a step become false before that, [StepEnd] gives the state at the step's end.
-final class StillSnapshots {
+public final class StillSnapshots {
     /// How long nothing must change, in the cluster's time. With classroom timings, followers learn
     /// the high watermark and consumers commit every half second.
     private static final long QUIET_MS = 1_000;
@@ -67,7 +67,7 @@ final class StillSnapshots {
     private long changedAtMs;
 
     /// @param feed has all events of the player's cluster
-    StillSnapshots(Player player, SnapshotFeed feed) {
+    public StillSnapshots(Player player, SnapshotFeed feed) {
         this(player, player.run(), feed, player.right());
     }
 
@@ -84,7 +84,7 @@ final class StillSnapshots {
     }
 
     /// The time at which to draw a snapshot.
-    static long laterMs(Snapshot snapshot) {
+    public static long laterMs(Snapshot snapshot) {
         return snapshot.atMs() + SIGNS_OVER.toMillis();
     }
 
@@ -103,14 +103,14 @@ final class StillSnapshots {
 
     /// Whether the state after a step differs from run to run: the step says so, or a producer
     /// sends by itself.
-    boolean varies(Guidance step) {
+    public boolean varies(Guidance step) {
         return step.varies() || !workload.sendingProducers().isEmpty();
     }
 
     /// The state for a picture, as soon as the cluster is at rest. For the player's thread.
     ///
     /// @param varies from [#varies]; then the picture shows work in progress
-    Snapshot next(boolean varies) {
+    public Snapshot next(boolean varies) {
         StepEnd end = player.stepEnd();
         long endMs = end.atMs() + WAIT_MS_MAX / clock.slowdown();
         try {
@@ -130,13 +130,13 @@ final class StillSnapshots {
     }
 
     /// Whether the cluster has gone on since the state of the last [#next].
-    boolean isPast() {
+    public boolean isPast() {
         return isPast;
     }
 
     /// Stops the cluster's time while a picture is drawn, so that a slow computer causes no
     /// timeouts.
-    <T> T whilePaused(Supplier<T> draw) {
+    public <T> T whilePaused(Supplier<T> draw) {
         boolean wasPaused = clock.isPaused();
         clock.pause();
         try {
@@ -149,7 +149,7 @@ final class StillSnapshots {
     }
 
     /// The state of the second cluster that belongs to the last [#next]; empty for none.
-    Snapshot onRight() {
+    public Snapshot onRight() {
         return onRight;
     }
 
@@ -199,7 +199,7 @@ final class StillSnapshots {
     }
 
     /// A state that still has those of these clients that closed long ago.
-    static Snapshot withClients(Snapshot now, Collection<ClientView> earlier) {
+    public static Snapshot withClients(Snapshot now, Collection<ClientView> earlier) {
         Map<String, ClientView> all = new LinkedHashMap<>();
         earlier.forEach(client -> all.put(client.name(), client));
         now.clients().forEach(client -> all.put(client.name(), client));

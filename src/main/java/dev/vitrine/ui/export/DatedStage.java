@@ -1,4 +1,4 @@
-package dev.vitrine.ui.film;
+package dev.vitrine.ui.export;
 
 import static dev.vitrine.text.Texts.say;
 
@@ -18,6 +18,10 @@ import dev.vitrine.picture.shapes.TextStyle;
 import dev.vitrine.picture.shapes.Tint;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.ActivityLine;
+import dev.vitrine.recording.Recording;
+import dev.vitrine.run.RecordedMoment;
+import dev.vitrine.run.RecordedRun;
+import dev.vitrine.ui.run.StillRecords;
 
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +29,7 @@ import java.util.List;
 
 /// The stage with a line below it: the time, and what just happened.
 public final class DatedStage implements DrawingSource {
-    static final String TIME = "film-time";
+    public static final String TIME = "film-time";
 
     private static final double LINE_HEIGHT = 34;
     private static final double MARGIN = 16;
@@ -35,13 +39,31 @@ public final class DatedStage implements DrawingSource {
 
     private final StageLayout stage = new StageLayout();
     private final long startMs;
+    private Snapshot shown = Snapshot.EMPTY;
+    private @Nullable RecordedMoment moment;
 
     /// @param startMs when the run began: times are counted from there
     /// @param level the zoom level; null for the closest one at which everything fits
     public DatedStage(long startMs, @Nullable ZoomLevel level) {
         this.startMs = startMs;
-        // A film has no access to the contents of records.
-        stage.choose(level == ZoomLevel.RECORDS ? ZoomLevel.LANES : level);
+        stage.choose(level);
+    }
+
+    /// From now on the records have their contents.
+    public DatedStage withRecordsOf(Recording recording) {
+        RecordedRun run = new RecordedRun(recording);
+        // A stage that can be explored shows the records where it has room.
+        stage.setOnPress(_ -> false);
+        stage.setContents(
+                StillRecords.of(() -> {
+                    if (moment == null || moment.ms() != shown.atMs()) {
+                        moment =
+                                new RecordedMoment(
+                                        run, shown.atMs(), shown, recording.ledgerAt(shown.atMs()));
+                    }
+                    return moment;
+                }));
+        return this;
     }
 
     @Override
@@ -57,7 +79,8 @@ public final class DatedStage implements DrawingSource {
     @Override
     public Drawing draw(DrawingInput input, TextMeasure measure) {
         double top = input.height() - LINE_HEIGHT;
-        Drawing above = stage.draw(above(input, top), measure);
+        shown = input.snapshot();
+        Drawing above = StillRecords.settled(() -> stage.draw(above(input, top), measure));
         DrawingBuilder drawing = new DrawingBuilder(measure);
         above.shapes().forEach(drawing::add);
         above.elements().forEach(drawing::add);

@@ -1,4 +1,4 @@
-package dev.vitrine.ui.still;
+package dev.vitrine.ui.slide;
 
 import dev.vitrine.live.EventHub;
 import dev.vitrine.live.Subscription;
@@ -22,7 +22,7 @@ public final class LessonRecording implements AutoCloseable {
     }
 
     /// Call it before a client starts.
-    void follow(LiveRun run) {
+    public void follow(LiveRun run) {
         run.cluster().captureBytes(recording::add);
         run.workload().journal(recording::add);
     }
@@ -30,14 +30,14 @@ public final class LessonRecording implements AutoCloseable {
     /// Adds the events up to now.
     ///
     /// @return the number of all events
-    long catchUp() {
+    public long catchUp() {
         recording.inOrder(events.dropped() == dropped);
         dropped = events.dropped();
         events.drain(recording::add);
         return recording.size();
     }
 
-    Recording recording() {
+    public Recording recording() {
         return recording;
     }
 

@@ -1,0 +1,194 @@
+package dev.vitrine.lesson.edit;
+
+import static dev.vitrine.lesson.expression.Conditions.equal;
+import static dev.vitrine.lesson.expression.Conditions.ofName;
+import static dev.vitrine.lesson.expression.Conditions.ofPartition;
+import static dev.vitrine.lesson.expression.Function.ISR;
+import static dev.vitrine.lesson.expression.Function.LEADER;
+import static dev.vitrine.lesson.expression.Function.LOST;
+import static dev.vitrine.lesson.expression.Function.MEMBERS;
+import static dev.vitrine.lesson.expression.Function.PARTITIONS;
+import static dev.vitrine.lesson.expression.Function.REPLICAS;
+import static dev.vitrine.lesson.expression.Function.SIZE;
+import static dev.vitrine.lesson.expression.Function.UP;
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Expectation;
+import dev.vitrine.lesson.Wait;
+import dev.vitrine.lesson.expression.Conditions;
+import dev.vitrine.lesson.expression.Expression;
+import dev.vitrine.lesson.expression.ParsedExpression;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.projection.snapshot.Snapshot.GroupView;
+import dev.vitrine.projection.snapshot.Snapshot.NodeView;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Snapshot.TopicView;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Facts about what a step has changed. None says how far a consumer has come, or when something
+/// happened, because that depends on timing.
+public final class ProposedFacts {
+    /// A broker can lead hundreds of partitions.
+    private static final int SAME_KIND_MAX = 2;
+
+    /// @param isCertain whether it follows from the action alone, whatever the other brokers do
+    public record Fact(String text, Expression condition, boolean isCertain) {
+        public Expectation expectation() {
+            return new Expectation(
+                    "",
+                    text,
+                    Expectation.When.EVENTUALLY,
+                    new ParsedExpression(condition),
+                    Wait.WITHIN_MS);
+        }
+    }
+
+    private ProposedFacts() {}
+
+    /// The most important one first.
+    public static List<Fact> of(Snapshot before, Snapshot after) {
+        List<PartitionView> partitions = after.partitionsOfUsers();
+        return Stream.of(
+                        changed(
+                                partitions,
+                                each -> before.partition(each.id()),
+                                ProposedFacts::leader),
+                        changed(
+                                after.nodes(),
+                                each -> before.node(each.id()),
+                                ProposedFacts::state),
+                        after.nodes().stream()
+                                .filter(each -> before.node(each.id()) == null)
+                                .map(ProposedFacts::state),
+                        after.topics().stream()
+                                .filter(each ->
+                                        !each.internal()
+                                                && Stream.ofNullable(before.topic(each.name()))
+                                                        .noneMatch(was ->
+                                                                size(was).equals(size(each))))
+                                .map(ProposedFacts::size),
+                        changed(
+                                partitions.stream()
+                                        .filter(each ->
+                                                each.adding().isEmpty()
+                                                        && each.removing().isEmpty())
+                                        .toList(),
+                                each -> before.partition(each.id()),
+                                ProposedFacts::replicas),
+                        after.groups().stream()
+                                .filter(each ->
+                                        Conditions.canName(each.name())
+                                                && each.members().size() == running(each, after)
+                                                && running(each, before) != running(each, after))
+                                .map(ProposedFacts::members),
+                        changed(
+                                partitions,
+                                each -> before.partition(each.id()),
+                                ProposedFacts::inSync))
+                .flatMap(kind -> kind.limit(SAME_KIND_MAX))
+                .toList();
+    }
+
+    /// Facts about records. They may depend on timing, so only a teacher adds them.
+    public static List<Fact> ofRecords(Snapshot after) {
+        return after.topics().stream()
+                .filter(topic ->
+                        !topic.internal()
+                                && topic.partitions().stream().anyMatch(each -> each.logEnd() > 0)
+                                && topic.partitions().stream()
+                                        .allMatch(each ->
+                                                each.lost().isEmpty() && after.isUp(each.leader())))
+                .limit(SAME_KIND_MAX)
+                .map(topic ->
+                        new Fact(
+                                say("No acknowledged record of %s is lost.", topic.name()),
+                                equal(ofName(LOST, topic.name()), 0),
+                                false))
+                .toList();
+    }
+
+    private static <T> Stream<Fact> changed(
+            List<T> things, Function<T, @Nullable T> earlier, Function<T, Fact> fact) {
+        return things.stream()
+                .filter(each ->
+                        Stream.ofNullable(earlier.apply(each))
+                                .anyMatch(was -> !fact.apply(was).equals(fact.apply(each))))
+                .map(fact);
+    }
+
+    private static Fact leader(PartitionView it) {
+        return new Fact(
+                it.isOffline()
+                        ? say("%s has no leader.", it.id())
+                        : say("Broker %s is the leader of %s.", it.leader(), it.id()),
+                equal(ofPartition(LEADER, it.id()), it.leader()),
+                false);
+    }
+
+    private static Fact state(NodeView it) {
+        Expression up = Conditions.call(UP, Conditions.computed(it.id()));
+        if (it.isUp()) {
+            return new Fact(
+                    it.broker()
+                            ? say("Broker %s runs.", it.id())
+                            : say("Controller %s runs.", it.id()),
+                    up,
+                    false);
+        }
+        return new Fact(
+                it.broker()
+                        ? say("Broker %s is down.", it.id())
+                        : say("Controller %s is down.", it.id()),
+                new Expression.Not(up),
+                true);
+    }
+
+    private static Fact size(TopicView it) {
+        return new Fact(
+                say("Topic %s has %s {partition|partitions}.", it.name(), it.partitions().size()),
+                equal(ofName(PARTITIONS, it.name()), it.partitions().size()),
+                true);
+    }
+
+    private static Fact replicas(PartitionView it) {
+        return new Fact(
+                say(
+                        "The replicas of %s are on these brokers: %s.",
+                        it.id(),
+                        it.replicas().stream()
+                                .sorted()
+                                .map(String::valueOf)
+                                .collect(Collectors.joining(", "))),
+                equal(ofPartition(REPLICAS, it.id()), it.replicas()),
+                false);
+    }
+
+    private static long running(GroupView group, Snapshot state) {
+        return state.clients().stream()
+                .filter(each -> each.isHere() && each.group().equals(group.name()))
+                .count();
+    }
+
+    private static Fact members(GroupView it) {
+        return new Fact(
+                say("The group %s has %s {member|members}.", it.name(), it.members().size()),
+                equal(ofName(MEMBERS, it.name()), it.members().size()),
+                false);
+    }
+
+    private static Fact inSync(PartitionView it) {
+        return new Fact(
+                say("%s has %s in-sync {replica|replicas}.", it.id(), it.isr().size()),
+                equal(
+                        Conditions.call(
+                                SIZE, new Expression.Argument.Computed(ofPartition(ISR, it.id()))),
+                        it.isr().size()),
+                false);
+    }
+}

@@ -1,0 +1,2 @@
+/// Changes to a lesson file, and what the editor proposes. It needs no window.
+package dev.vitrine.lesson.edit;

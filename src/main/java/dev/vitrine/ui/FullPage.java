@@ -1,0 +1,80 @@
+package dev.vitrine.ui;
+
+import dev.vitrine.ui.common.Notifications;
+import dev.vitrine.ui.course.ClusterChoice;
+import dev.vitrine.ui.course.LessonLayout;
+import dev.vitrine.ui.course.Lessons;
+import dev.vitrine.ui.course.Sessions;
+import dev.vitrine.ui.run.TimeTravel;
+
+import javafx.scene.Node;
+import javafx.scene.layout.StackPane;
+
+/// The place for a page that replaces the lesson view and the window's cluster. On the JavaFX
+/// thread.
+final class FullPage {
+    /// The parts of the window that the page takes turns with.
+    record Parts(
+            WindowRegions regions,
+            TopBar bar,
+            LessonLayout layout,
+            CourseSwitch course,
+            Lessons lessons,
+            Sessions sessions,
+            ClusterChoice choice,
+            TimeTravel travel) {}
+
+    private final Parts parts;
+    private final StackPane place = new StackPane();
+    private final Node covered;
+
+    FullPage(Parts parts, Notifications notifications) {
+        this.parts = parts;
+        place.setMinSize(0, 0);
+        covered = notifications.cover(place);
+        covered.setVisible(false);
+        covered.managedProperty().bind(covered.visibleProperty());
+        parts.regions.layouts().getChildren().add(covered);
+    }
+
+    boolean isShown() {
+        return covered.isVisible();
+    }
+
+    /// @return blocks until the window's cluster has ended; any thread may run it
+    Runnable show(Node page) {
+        place.getChildren().setAll(page);
+        parts.course.hide();
+        parts.layout.open();
+        Runnable clusterEnd = parts.sessions.end();
+        parts.layout.view().setVisible(false);
+        covered.setVisible(true);
+        covered.toFront();
+        covered.applyCss();
+        return clusterEnd;
+    }
+
+    void hide() {
+        place.getChildren().clear();
+        covered.setVisible(false);
+        parts.layout.view().setVisible(parts.layout.isShown());
+    }
+
+    /// Shows all panels.
+    ///
+    /// @param back the text of the button that leads back to the page
+    void showPanels(String back) {
+        hide();
+        parts.layout.explore();
+        parts.bar.backToLesson("‹ " + back);
+    }
+
+    /// Leaves a shown page for free play.
+    void leave() {
+        if (isShown()) {
+            hide();
+            parts.layout.explore();
+            parts.lessons.leave();
+        }
+    }
+}

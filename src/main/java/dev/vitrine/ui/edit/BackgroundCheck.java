@@ -1,0 +1,141 @@
+package dev.vitrine.ui.edit;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.failure.Failures;
+import dev.vitrine.lesson.Lesson.Step;
+import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.edit.LessonDocument;
+import dev.vitrine.ui.slide.PlayedLesson;
+
+import javafx.application.Platform;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/// Plays one version of a lesson beside the window. All methods are for the JavaFX thread.
+final class BackgroundCheck implements AutoCloseable {
+    /// How long a stopped check may need to end its cluster.
+    private static final long END_MS_MAX = 10_000;
+
+    private final LessonDocument document;
+    private final PlayedLesson played;
+    private final Thread thread;
+    private final CompletableFuture<Void> ended = new CompletableFuture<>();
+    private volatile @Nullable Outcome outcome;
+    private boolean isClosed;
+
+    /// @param before an earlier check, whose cluster ends first; null for none
+    /// @param onChange runs after each step and at the end
+    BackgroundCheck(LessonDocument document, @Nullable BackgroundCheck before, Runnable onChange) {
+        this.document = document;
+        this.played = new PlayedLesson(document.lesson());
+        CompletableFuture<Void> earlier =
+                before == null ? CompletableFuture.completedFuture(null) : before.ended;
+        this.thread =
+                Thread.ofPlatform()
+                        .name("lesson-check")
+                        .daemon()
+                        .unstarted(() ->
+                                run(
+                                        earlier,
+                                        () ->
+                                                Platform.runLater(() -> {
+                                                    if (!isClosed) {
+                                                        onChange.run();
+                                                    }
+                                                })));
+        thread.start();
+    }
+
+    private void run(CompletableFuture<Void> earlier, Runnable onChange) {
+        try {
+            earlier.join();
+            if (!Thread.interrupted()) {
+                outcome = played.play(onChange);
+            }
+        } catch (InterruptedException e) {
+            // A newer version is checked.
+        } catch (RuntimeException e) {
+            if (!Thread.interrupted()) {
+                Failures.reportIfBug(e);
+            }
+            outcome =
+                    new Outcome(
+                            "",
+                            document.lesson().timings(),
+                            List.of(),
+                            Map.of(),
+                            String.valueOf(e.getMessage()),
+                            List.of(),
+                            0);
+        } finally {
+            ended.complete(null);
+        }
+        onChange.run();
+    }
+
+    LessonDocument document() {
+        return document;
+    }
+
+    PlayedLesson played() {
+        return played;
+    }
+
+    /// Empty while it runs.
+    Optional<Outcome> outcome() {
+        return Optional.ofNullable(outcome);
+    }
+
+    /// Why a step fails; empty if it does not. The last step of a chapter answers for the chapter's
+    /// facts.
+    String failure(int step) {
+        Outcome known = outcome;
+        if (known == null) {
+            return "";
+        }
+        if (!known.broken().isEmpty() && step == played.results().size()) {
+            return say("The run stopped early: %s.", known.broken());
+        }
+        Step own = document.lesson().allSteps().get(step);
+        return known.wrong().stream()
+                .filter(each ->
+                        each.reached()
+                                && (own.expectations().contains(each.fact())
+                                        || document.lesson().chapters().stream()
+                                                .anyMatch(chapter ->
+                                                        chapter.steps().getLast().equals(own)
+                                                                && chapter.throughout()
+                                                                        .contains(each.fact()))))
+                .map(each ->
+                        say("This fact does not hold: %s", each.fact().text())
+                                + " ("
+                                + each.found()
+                                + ")")
+                .findFirst()
+                .orElse("");
+    }
+
+    /// The steps so far can still be drawn.
+    void stop() {
+        thread.interrupt();
+    }
+
+    /// Blocks until the cluster of a stopped check has ended.
+    void awaitEnd() {
+        ended.copy().completeOnTimeout(null, END_MS_MAX, TimeUnit.MILLISECONDS).join();
+    }
+
+    @Override
+    public void close() {
+        isClosed = true;
+        stop();
+        var _ = ended.thenRun(played::close);
+    }
+}

@@ -1,0 +1,185 @@
+package dev.vitrine.ui.edit;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.failure.UserFacingException;
+import dev.vitrine.lesson.edit.EditedFile;
+import dev.vitrine.lesson.edit.LessonDocument;
+import dev.vitrine.lesson.json.LessonFileException;
+import dev.vitrine.ui.slide.PlayedLesson;
+
+import javafx.animation.PauseTransition;
+import javafx.util.Duration;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/// The lesson in the editor. Each change is saved soon, and checked if it can change a run. All
+/// methods are for the JavaFX thread.
+final class EditorModel implements AutoCloseable {
+    private static final Duration SAVE_AFTER = Duration.millis(400);
+
+    private final EditedFile file;
+    private final Runnable onChange;
+    private final PauseTransition saving = new PauseTransition(SAVE_AFTER);
+    private BackgroundCheck check;
+
+    /// Gives the pictures that the newest check has not reached yet; null for none.
+    private @Nullable BackgroundCheck earlier;
+
+    private String trouble = "";
+    private boolean hasConflict;
+
+    EditorModel(EditedFile file, Runnable onChange) {
+        this.file = file;
+        this.onChange = onChange;
+        this.check = new BackgroundCheck(file.document(), null, onChange);
+        saving.setOnFinished(_ -> save());
+    }
+
+    LessonDocument document() {
+        return file.document();
+    }
+
+    BackgroundCheck check() {
+        return check;
+    }
+
+    /// A run in which a step has ended.
+    Optional<PlayedLesson> played(int step) {
+        return Stream.concat(Stream.of(check), Stream.ofNullable(earlier))
+                .map(BackgroundCheck::played)
+                .filter(each ->
+                        each.results().size() > step
+                                && each.lesson().steps() == document().lesson().steps())
+                .findFirst();
+    }
+
+    /// Why the last change was not made or not saved; empty if it was.
+    String trouble() {
+        return trouble;
+    }
+
+    /// Whether the user must choose between this version and that of another program.
+    boolean hasConflict() {
+        return hasConflict;
+    }
+
+    boolean isSaved() {
+        return file.isSaved() && !hasConflict;
+    }
+
+    boolean canUndo() {
+        return file.canUndo();
+    }
+
+    /// @param field as in [EditedFile#change]
+    /// @return false if the lesson would be invalid
+    boolean change(String field, UnaryOperator<LessonDocument> change) {
+        return edit(() -> file.change(change.apply(document()), field));
+    }
+
+    /// Joins a step with the next, without the facts that the next one makes false.
+    void join(int step) {
+        change(
+                "",
+                document ->
+                        document.joined(
+                                step,
+                                fact ->
+                                        played(step + 1)
+                                                .filter(run ->
+                                                        run.results()
+                                                                .get(step + 1)
+                                                                .after()
+                                                                .names()
+                                                                .isFalse(
+                                                                        fact.condition()
+                                                                                .expression()))
+                                                .isEmpty()));
+    }
+
+    void undo() {
+        edit(file::undo);
+    }
+
+    /// Ends a conflict.
+    void choose(boolean keepsOwn) {
+        edit(() -> {
+            if (keepsOwn) {
+                file.overwrite();
+            } else {
+                file.reload();
+            }
+            hasConflict = false;
+        });
+    }
+
+    private boolean edit(Runnable edit) {
+        trouble = "";
+        return attempt(() -> {
+            edit.run();
+            saving.playFromStart();
+            if (!document().playsLike(check.document())) {
+                checkAgain();
+            }
+        });
+    }
+
+    private boolean attempt(Runnable work) {
+        try {
+            work.run();
+            return true;
+        } catch (UserFacingException e) {
+            trouble =
+                    e instanceof LessonFileException mistake
+                            ? say(
+                                    "The lesson would have a mistake, so it stays as it was: %s.",
+                                    mistake.sentence())
+                            : String.valueOf(e.getMessage());
+            return false;
+        } finally {
+            onChange.run();
+        }
+    }
+
+    private void checkAgain() {
+        BackgroundCheck last = check;
+        last.stop();
+        check = new BackgroundCheck(document(), last, onChange);
+        if (earlier == null || last.outcome().isPresent()) {
+            Optional.ofNullable(earlier).ifPresent(BackgroundCheck::close);
+            earlier = last;
+        } else {
+            last.close();
+        }
+    }
+
+    /// @return whether the file has this version now
+    boolean save() {
+        saving.stop();
+        return attempt(() -> hasConflict = !file.save()) && isSaved();
+    }
+
+    /// Saves for the last time. A version that cannot go into its file goes beside it.
+    ///
+    /// @return what the user should know; empty for nothing
+    String finish() {
+        try {
+            return file.isSaved() || save() ? "" : say("Saved: %s", file.saveBeside());
+        } catch (UserFacingException e) {
+            return String.valueOf(e.getMessage());
+        }
+    }
+
+    @Override
+    public void close() {
+        saving.stop();
+        check.close();
+        Optional.ofNullable(earlier).ifPresent(BackgroundCheck::close);
+        check.awaitEnd();
+    }
+}

@@ -1,0 +1,253 @@
+package dev.vitrine.ui.edit;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.edit.EditedFile;
+import dev.vitrine.lesson.edit.LessonDocument;
+import dev.vitrine.ui.common.Appearance;
+import dev.vitrine.ui.panel.PanelParts;
+import dev.vitrine.ui.theme.Fxml;
+import dev.vitrine.ui.theme.LiveText;
+
+import javafx.fxml.FXML;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.control.ListView;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.ScrollPane;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.VBox;
+
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/// The page of the editor: the list of steps, the picture of one, and its fields. All methods are
+/// for the JavaFX thread.
+@SuppressWarnings("NullAway.Init")
+public final class EditorPage extends BorderPane {
+    /// The share of the page's width for the list, and of its height for the fields.
+    private static final double LIST_SHARE = 0.21;
+
+    private static final double FIELDS_SHARE = 0.3;
+
+    /// What the page needs of the window.
+    public interface Actions {
+        void showLessons();
+
+        void play(Path file);
+
+        /// Lets the user go on in free play after the last step.
+        void recordMore(Lesson lesson);
+    }
+
+    @FXML private Button lessons;
+    @FXML private Label title;
+    @FXML private Label saved;
+    @FXML private Label verdict;
+    @FXML private Button undo;
+    @FXML private MenuButton share;
+    @FXML private Button play;
+    @FXML private VBox side;
+    @FXML private ListView<Integer> steps;
+    @FXML private Button join;
+    @FXML private Button delete;
+    @FXML private Button record;
+    @FXML private Label trouble;
+    @FXML private Node conflict;
+    @FXML private Button keepOwn;
+    @FXML private Button takeOther;
+    @FXML private ScrollPane fields;
+
+    private final EditorModel model;
+    private final EditorStage stage;
+    private StepForm form;
+    private TextRow row;
+
+    /// From 0; -1 for the lesson as a whole.
+    private int step;
+
+    /// Whether the steps are changing, so that the fields may belong to none.
+    private boolean isRebuilding;
+
+    public EditorPage(EditedFile file, Actions actions, Sharing sharing) {
+        model = new EditorModel(file, this::update);
+        stage = new EditorStage(model);
+        Fxml.load("editor.fxml", this, Map.of("stage", stage));
+        side.prefWidthProperty().bind(widthProperty().multiply(LIST_SHARE));
+        fields.prefHeightProperty().bind(heightProperty().multiply(FIELDS_SHARE));
+        steps.setCellFactory(_ -> new StepCell(model));
+        steps.getSelectionModel()
+                .selectedItemProperty()
+                .subscribe((_, chosen) -> {
+                    if (chosen != null && !isRebuilding) {
+                        rebuild(() -> step = chosen);
+                    }
+                });
+        connectButtons(actions);
+        share.setOnShowing(_ -> {
+            share.getItems().setAll(sharing.slides(model.document().lesson(), Math.max(0, step)));
+            if (model.save()) {
+                share.getItems().addAll(sharing.pages(model.document()));
+            }
+        });
+        addEventFilter(KeyEvent.KEY_PRESSED, this::pressed);
+        LiveText.onChange(this, () -> rebuild(() -> {}));
+        rebuild(() -> {});
+    }
+
+    private void connectButtons(Actions actions) {
+        lessons.setOnAction(_ -> {
+            model.save();
+            actions.showLessons();
+        });
+        play.setOnAction(_ -> {
+            if (model.save()) {
+                actions.play(file());
+            }
+        });
+        record.setOnAction(_ -> {
+            if (model.save()) {
+                actions.recordMore(lesson());
+            }
+        });
+        undo.setOnAction(_ -> rebuild(model::undo));
+        join.setOnAction(_ -> rebuild(() -> model.join(step)));
+        delete.setOnAction(
+                _ -> rebuild(() -> model.change("", document -> document.withoutStep(step))));
+        keepOwn.setOnAction(_ -> rebuild(() -> model.choose(true)));
+        takeOther.setOnAction(_ -> rebuild(() -> model.choose(false)));
+    }
+
+    private void pressed(KeyEvent event) {
+        if (event.isShortcutDown() && !event.isShiftDown() && event.getCode() == KeyCode.Z) {
+            undo.fire();
+            steps.requestFocus();
+            event.consume();
+        } else if (event.getCode() == KeyCode.ENTER && !row.selection().isEmpty()) {
+            stage.listThings();
+            event.consume();
+        }
+    }
+
+    public Path file() {
+        return model.document().file();
+    }
+
+    public Lesson lesson() {
+        return model.document().lesson();
+    }
+
+    /// Adds the further steps of a longer version, and shows the first of them.
+    ///
+    /// @throws UserFacingException if the lesson would be invalid
+    public void addStepsOf(Lesson longer) {
+        LessonDocument grown = model.document().withStepsOf(longer);
+        rebuild(() -> {
+            step = lesson().steps();
+            model.change("", _ -> grown);
+        });
+    }
+
+    /// Makes a change after which the list and the fields must be filled again.
+    private void rebuild(Runnable change) {
+        isRebuilding = true;
+        change.run();
+        int count = model.document().steps().size();
+        step = Math.min(step, count - 1);
+        if (steps.getItems().size() != count + 1) {
+            steps.getItems().setAll(IntStream.range(-1, count).boxed().toList());
+        }
+        steps.getSelectionModel().select(step + 1);
+        form =
+                new StepForm(
+                        model,
+                        step,
+                        used -> {
+                            row = used;
+                            update();
+                        });
+        row = form.first();
+        fields.setContent(form);
+        isRebuilding = false;
+        update();
+    }
+
+    private void update() {
+        if (isRebuilding) {
+            return;
+        }
+        LessonDocument document = model.document();
+        lessons.setText("‹ " + say("Lessons"));
+        title.setText(lesson().title());
+        saved.setText(
+                model.isSaved()
+                        ? say("%s, saved", file().getFileName())
+                        : say("%s, not saved yet", file().getFileName()));
+        showVerdict();
+        undo.setDisable(!model.canUndo());
+        join.setDisable(step < 0 || !document.canJoin(step));
+        delete.setDisable(step < 0 || document.steps().size() == 1);
+        PanelParts.show(record, document.json().has("/chapters") && lesson().sideBySide() == null);
+        trouble.setText(
+                model.trouble().isEmpty() && step >= 0
+                        ? model.check().failure(step)
+                        : model.trouble());
+        PanelParts.show(trouble, !trouble.getText().isEmpty());
+        PanelParts.show(conflict, model.hasConflict());
+        steps.lookupAll(".list-cell").forEach(each -> ((StepCell) each).update());
+        form.update();
+        stage.show(Math.max(0, step), row);
+    }
+
+    private void showVerdict() {
+        BackgroundCheck check = model.check();
+        Outcome outcome = check.outcome().orElse(null);
+        verdict.getStyleClass()
+                .setAll(
+                        "label",
+                        outcome == null
+                                ? "v-muted"
+                                : outcome.passed() ? "v-tone-good" : "v-tone-bad");
+        if (outcome == null) {
+            verdict.setText(
+                    say(
+                            "Checking step %s of %s …",
+                            Math.min(lesson().steps(), check.played().results().size() + 1),
+                            lesson().steps()));
+        } else if (outcome.passed()) {
+            verdict.setText(say("Plays: %s {fact holds|facts hold}", outcome.facts().size()));
+        } else {
+            int failing =
+                    IntStream.range(0, lesson().steps())
+                            .filter(each -> !check.failure(each).isEmpty())
+                            .findFirst()
+                            .orElse(lesson().steps() - 1);
+            verdict.setText(say("Step %s fails", lesson().stepNumbers().get(failing)));
+        }
+    }
+
+    /// The user comes back to the page. Another program may have changed the file meanwhile.
+    public void enter() {
+        model.save();
+        steps.requestFocus();
+    }
+
+    public void applyTheme(Appearance.Style style) {
+        stage.applyTheme(style);
+    }
+
+    /// Saves the lesson and ends its check.
+    ///
+    /// @return what the user should know; empty for nothing
+    public String close() {
+        try (model) {
+            return model.finish();
+        }
+    }
+}

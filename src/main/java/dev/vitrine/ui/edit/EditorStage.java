@@ -1,0 +1,232 @@
+package dev.vitrine.ui.edit;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Reference;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.edit.EditedText;
+import dev.vitrine.picture.StageLayout;
+import dev.vitrine.picture.scene.NamedElements;
+import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.ui.common.Appearance;
+import dev.vitrine.ui.draw.DrawingView;
+import dev.vitrine.ui.draw.FontMeasure;
+import dev.vitrine.ui.slide.PlayedLesson;
+import dev.vitrine.ui.slide.StepPicture;
+import dev.vitrine.ui.theme.Fxml;
+
+import javafx.fxml.FXML;
+import javafx.geometry.Side;
+import javafx.scene.Cursor;
+import javafx.scene.control.ContextMenu;
+import javafx.scene.control.Hyperlink;
+import javafx.scene.control.Label;
+import javafx.scene.control.MenuItem;
+import javafx.scene.control.Tooltip;
+import javafx.scene.input.MouseEvent;
+import javafx.scene.layout.BorderPane;
+import javafx.scene.text.Text;
+import javafx.scene.text.TextFlow;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/// The picture of a step, and below it the text that is being edited, as students read it. While
+/// words are selected, a click on the picture makes them a reference.
+@SuppressWarnings("NullAway.Init")
+final class EditorStage extends BorderPane {
+    /// A lesson draws most signs only for a reference. These are drawn while one can be made.
+    private static final List<Reference> OFFERED =
+            Stream.of(
+                            Sign.LEADER,
+                            Sign.TOOK_OVER,
+                            Sign.NO_LEADER,
+                            Sign.ISR,
+                            Sign.ACTIVE_CONTROLLER,
+                            Sign.ACKS,
+                            Sign.CONTINUED,
+                            Sign.COMMITTED,
+                            Sign.LAG,
+                            Sign.LOST,
+                            Sign.TRANSACTION,
+                            Sign.ABORTED,
+                            Sign.DELETED,
+                            Sign.NOBODY_READS)
+                    .map(each -> Reference.to(each, List.of(), null))
+                    .toList();
+
+    @FXML private Label absent;
+    @FXML private TextFlow sentence;
+    @FXML private Label hint;
+
+    private final EditorModel model;
+    private final DrawingView stage = new DrawingView(new StageLayout());
+    private @Nullable StepPicture picture;
+    private @Nullable Shown shown;
+    private @Nullable TextRow row;
+
+    private record Shown(PlayedLesson run, int step, boolean isResult) {}
+
+    EditorStage(EditorModel model) {
+        this.model = model;
+        Fxml.load("editor-stage.fxml", this, Map.of("stage", stage));
+        stage.setId("edit-stage");
+        stage.setTravelMs(0);
+        stage.setFocusTraversable(false);
+        stage.setOverlay(this::withRings);
+        // The field must keep the focus, or it would lose its selection.
+        stage.addEventFilter(
+                MouseEvent.ANY,
+                event -> {
+                    event.consume();
+                    Optional<String> address =
+                            isLinking()
+                                    ? StageAddresses.at(
+                                            event.getX(),
+                                            event.getY() + stage.scrollY(),
+                                            stage.drawing())
+                                    : Optional.empty();
+                    stage.setCursor(address.isPresent() ? Cursor.HAND : Cursor.DEFAULT);
+                    if (event.getEventType() == MouseEvent.MOUSE_CLICKED) {
+                        address.ifPresent(this::link);
+                    }
+                });
+    }
+
+    private boolean isLinking() {
+        return row != null && picture != null && !row.selection().isEmpty();
+    }
+
+    private void link(String address) {
+        Objects.requireNonNull(row).link(address);
+    }
+
+    /// Lists what the selected words can refer to, for the keyboard.
+    void listThings() {
+        if (row != null && isLinking()) {
+            ContextMenu menu = new ContextMenu();
+            stage.drawing().elements().stream()
+                    .filter(each -> each.role() != DrawnElement.Role.RECORD)
+                    .flatMap(each -> StageAddresses.of(each).stream())
+                    .distinct()
+                    .sorted()
+                    .forEach(address -> {
+                        MenuItem item =
+                                new MenuItem(
+                                        address.chars().allMatch(Character::isDigit)
+                                                ? say("Broker %s", address)
+                                                : address);
+                        item.setMnemonicParsing(false);
+                        item.setOnAction(_ -> link(address));
+                        menu.getItems().add(item);
+                    });
+            menu.show(row.field(), Side.TOP, 0, 0);
+        }
+    }
+
+    /// @param text decides whether the picture is that before or after the step
+    void show(int step, TextRow text) {
+        row = text;
+        Shown next =
+                model.played(step).map(run -> new Shown(run, step, text.isResult())).orElse(null);
+        if (!Objects.equals(next, shown)) {
+            shown = next;
+            picture = next == null ? null : new StepPicture(next.run, step, next.isResult);
+            stage.setSource(picture == null ? new StageLayout() : picture);
+        }
+        if (picture != null) {
+            picture.word(model.document().lesson(), isLinking() ? OFFERED : List.of());
+        }
+        stage.setVisible(picture != null);
+        stage.redraw();
+        absent.setText(
+                picture != null
+                        ? ""
+                        : model.check().outcome().isEmpty()
+                                ? say("Playing the lesson up to this step …")
+                                : say("The lesson stops before the end of this step."));
+        showSentence(text);
+        hint.setText(hint(text));
+    }
+
+    private String hint(TextRow text) {
+        if (isLinking()) {
+            return say(
+                    "Now click the thing in the picture that these words mean, or press Enter for a"
+                            + " list.");
+        }
+        return references()
+                .filter(each ->
+                        !stage.drawing().elements().isEmpty()
+                                && NamedElements.of(each, stage.drawing().elements())
+                                        .elements()
+                                        .isEmpty())
+                .findFirst()
+                .map(each ->
+                        say(
+                                "The picture does not show “%s”. Click these words to remove their"
+                                        + " reference.",
+                                each.phrase()))
+                .orElse(
+                        text.canRefer()
+                                ? say(
+                                        "To point at the picture, select words in a field and then"
+                                                + " click a thing. The picture then leaves out most"
+                                                + " other signs.")
+                                : "");
+    }
+
+    /// Those of the text that is being edited.
+    private Stream<Reference> references() {
+        TextRow text = row;
+        return picture == null || text == null
+                ? Stream.empty()
+                : picture.references().stream()
+                        .filter(each ->
+                                each.isResult() == text.isResult()
+                                        && text.text().links().stream()
+                                                .anyMatch(link ->
+                                                        link.address().equals(each.address())));
+    }
+
+    private Drawing withRings(Drawing drawing) {
+        DrawingBuilder lit = new DrawingBuilder(new FontMeasure());
+        drawing.shapes().forEach(lit::add);
+        drawing.elements().forEach(lit::add);
+        references().forEach(each -> NamedElements.of(each, drawing.elements()).light(lit));
+        return lit.drawing(drawing.width(), drawing.height());
+    }
+
+    private void showSentence(TextRow text) {
+        EditedText edited = text.text();
+        UnaryOperator<String> filled =
+                part -> picture == null ? part : picture.state().filled(edited.escaped(part));
+        sentence.getChildren().clear();
+        int done = 0;
+        for (EditedText.Link link : edited.links()) {
+            Hyperlink phrase = new Hyperlink(filled.apply(edited.phrase(link)));
+            phrase.setMnemonicParsing(false);
+            phrase.setTooltip(new Tooltip(say("Remove the reference to %s", link.address())));
+            phrase.setOnAction(_ -> text.unlink(link));
+            sentence.getChildren()
+                    .addAll(
+                            new Text(filled.apply(edited.plain().substring(done, link.from()))),
+                            phrase);
+            done = link.to();
+        }
+        sentence.getChildren().add(new Text(filled.apply(edited.plain().substring(done))));
+    }
+
+    void applyTheme(Appearance.Style style) {
+        stage.setTheme(style.theme());
+        stage.setResolution(style.factor());
+    }
+}

@@ -1,0 +1,60 @@
+package dev.vitrine.ui.edit;
+
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.Reference;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.ViewDirective;
+import dev.vitrine.picture.logs.RecordLink;
+import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.projection.snapshot.Subject;
+
+import java.util.Comparator;
+import java.util.Optional;
+
+/// Finds what a reference must say to mean an element of the stage.
+final class StageAddresses {
+    private StageAddresses() {}
+
+    /// That of the smallest element at a point that a text can refer to.
+    static Optional<String> at(double x, double y, Drawing drawing) {
+        return drawing.elements().stream()
+                .filter(each -> each.bounds().contains(x, y))
+                .sorted(Comparator.comparingDouble(each -> each.bounds().area()))
+                .flatMap(each -> of(each).stream())
+                .findFirst();
+    }
+
+    static Optional<String> of(DrawnElement element) {
+        if (element.value() instanceof RecordLink record) {
+            return Optional.of(record.place().id() + " " + record.place().offset());
+        }
+        if (element.value() instanceof SignMeaning meaning) {
+            Optional<String> thing =
+                    meaning.about().stream().flatMap(each -> of(each).stream()).findFirst();
+            Sign sign = meaning.sign();
+            if (sign == null) {
+                return thing;
+            }
+            return sign == Sign.PIN || sign == Sign.RECORDS
+                    ? Optional.empty()
+                    : Optional.of(sign.word() + thing.map(": "::concat).orElse(""));
+        }
+        return Optional.ofNullable(element.subject()).flatMap(StageAddresses::of);
+    }
+
+    private static Optional<String> of(Subject thing) {
+        return switch (thing) {
+            case Subject.OfReplica(String topic, int partition, int node) ->
+                    Optional.of(Reference.addressOf(new TopicPartition(topic, partition), node));
+            case Subject.OfNode _,
+                    Subject.OfTopic _,
+                    Subject.OfPartition _,
+                    Subject.OfClient _,
+                    Subject.OfGroup _ ->
+                    Optional.of(ViewDirective.Target.nameOf(thing));
+            default -> Optional.empty();
+        };
+    }
+}

@@ -1,0 +1,2 @@
+/// The editor for lessons.
+package dev.vitrine.ui.edit;

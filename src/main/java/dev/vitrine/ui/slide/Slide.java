@@ -1,0 +1,156 @@
+package dev.vitrine.ui.slide;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.failure.UserFacingException;
+import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.Outcome;
+import dev.vitrine.live.files.FileErrors;
+import dev.vitrine.live.files.WholeFile;
+import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.DrawingInput;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.ui.course.StepReplay;
+import dev.vitrine.ui.draw.FontMeasure;
+import dev.vitrine.ui.draw.HeadlessDrawing;
+import dev.vitrine.ui.draw.OffscreenRenderer;
+import dev.vitrine.ui.draw.Picture;
+import dev.vitrine.ui.draw.SvgPainter;
+import dev.vitrine.ui.film.GifFilm;
+import dev.vitrine.ui.run.RunSpan;
+import dev.vitrine.ui.theme.Theme;
+
+import java.awt.image.BufferedImage;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+import javax.imageio.ImageIO;
+
+/// The stage of one step alone, in the light colours. Not for the JavaFX thread.
+///
+/// @param lesson may have other texts than the one that was played
+/// @param index of the step, from 0 through all chapters
+public record Slide(PlayedLesson played, Lesson lesson, int index) {
+    /// It leaves room for a title on a slide of 16 to 9.
+    private static final double WIDTH = 1_280;
+
+    private static final double HEIGHT = 560;
+    private static final double PNG_SCALE = 2;
+    private static final int FRAME_MS = 50;
+
+    /// A GIF shows the result for this number of frames before it begins again.
+    private static final int RESULT_FRAMES = 50;
+
+    /// Plays a lesson up to a step, and writes that.
+    ///
+    /// @throws UserFacingException if the lesson fails before, or the file cannot be written
+    public static void playAndWrite(Lesson lesson, int index, SlideFormat format, Path to)
+            throws InterruptedException {
+        try (PlayedLesson played = new PlayedLesson(lesson.upTo(index + 1))) {
+            Outcome outcome = played.play(() -> {});
+            if (!outcome.passed()) {
+                throw new UserFacingException(
+                        outcome.broken().isEmpty()
+                                ? say(
+                                        "This fact does not hold: %s",
+                                        outcome.wrong().getFirst().fact().text())
+                                : say("The run stopped early: %s.", outcome.broken()));
+            }
+            new Slide(played, lesson, index).write(format, to);
+        }
+    }
+
+    /// @throws UserFacingException if the file cannot be written
+    public void write(SlideFormat format, Path to) {
+        Drawing result =
+                HeadlessDrawing.of(() ->
+                        picture()
+                                .draw(
+                                        new DrawingInput(
+                                                Snapshot.EMPTY,
+                                                0,
+                                                WIDTH,
+                                                HEIGHT,
+                                                0,
+                                                null,
+                                                Theme.LIGHT.palette()),
+                                        new FontMeasure()));
+        try {
+            Files.createDirectories(to.toAbsolutePath().resolveSibling(""));
+            WholeFile.write(
+                    to,
+                    out -> {
+                        switch (format) {
+                            case SVG ->
+                                    out.write(
+                                            SvgPainter.of(
+                                                            result,
+                                                            Theme.LIGHT.palette(),
+                                                            Ink.STAGE,
+                                                            lesson.title())
+                                                    .getBytes(StandardCharsets.UTF_8));
+                            case PNG ->
+                                    ImageIO.write(still(result.height(), PNG_SCALE), "png", out);
+                            case GIF -> film(result.height(), out);
+                        }
+                    });
+        } catch (IOException e) {
+            throw new UserFacingException(
+                    say("Cannot write to %s: %s", to, FileErrors.whyNotWritten(e)), e);
+        }
+    }
+
+    private StepPicture picture() {
+        StepPicture picture = new StepPicture(played, index, true);
+        picture.word(lesson, List.of());
+        return picture;
+    }
+
+    private BufferedImage still(double height, double scale) {
+        return HeadlessDrawing.of(() ->
+                Picture.pixels(
+                        Picture.of(
+                                picture(),
+                                Snapshot.EMPTY,
+                                0,
+                                null,
+                                Theme.LIGHT,
+                                WIDTH,
+                                height,
+                                scale)));
+    }
+
+    private void film(double height, OutputStream out) throws IOException {
+        PlayedLesson.Result step = played.results().get(index);
+        RunSpan span = new RunSpan(step.before().mark(), step.after().mark());
+        StepReplay.Moments moments = played.moments(span);
+        StepPicture picture = HeadlessDrawing.of(this::picture);
+        OffscreenRenderer renderer =
+                HeadlessDrawing.of(
+                        () -> new OffscreenRenderer(picture, null, Theme.LIGHT, WIDTH, height, 1));
+        StepReplay replay = HeadlessDrawing.of(() -> picture.replay(span, moments));
+        HeadlessDrawing.run(() -> {
+            replay.measure(1);
+            replay.goTo(0, 0);
+        });
+        try (GifFilm film = new GifFilm(out, FRAME_MS)) {
+            boolean goesOn = !span.isEmpty();
+            for (long ms = 0; goesOn; ms += FRAME_MS) {
+                long frameMs = ms;
+                goesOn = HeadlessDrawing.of(() -> replay.advance(frameMs) < 1);
+                film.add(
+                        HeadlessDrawing.of(
+                                () -> Picture.pixels(renderer.frame(Snapshot.EMPTY, frameMs))));
+            }
+            BufferedImage result = still(height, 1);
+            for (int i = 0; i < RESULT_FRAMES; i++) {
+                film.add(result);
+            }
+        }
+    }
+}

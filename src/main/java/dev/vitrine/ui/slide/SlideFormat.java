@@ -1,0 +1,46 @@
+package dev.vitrine.ui.slide;
+
+import static dev.vitrine.text.Texts.english;
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.output.OutputKind;
+
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The kinds of files for the stage of a step.
+public enum SlideFormat {
+    PNG(english("PNG picture"), OutputKind.PNG),
+    SVG(english("SVG picture"), OutputKind.SVG),
+    GIF(english("Animated GIF"), OutputKind.GIF);
+
+    private final String words;
+    private final OutputKind output;
+
+    SlideFormat(String words, OutputKind output) {
+        this.words = words;
+        this.output = output;
+    }
+
+    /// By the ending of a file's name.
+    public static Optional<SlideFormat> of(Path file) {
+        return Stream.of(values())
+                .filter(each -> file.toString().toLowerCase(Locale.ROOT).endsWith(each.ending()))
+                .findFirst();
+    }
+
+    public String text() {
+        return say(words);
+    }
+
+    public OutputKind output() {
+        return output;
+    }
+
+    /// With the dot.
+    public String ending() {
+        return "." + name().toLowerCase(Locale.ROOT);
+    }
+}

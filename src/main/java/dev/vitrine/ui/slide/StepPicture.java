@@ -1,0 +1,180 @@
+package dev.vitrine.ui.slide;
+
+import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.Lesson.Step;
+import dev.vitrine.lesson.Reference;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.lesson.ViewDirective;
+import dev.vitrine.picture.StageLayout;
+import dev.vitrine.picture.scene.StageAnswers;
+import dev.vitrine.picture.scene.StageOptions;
+import dev.vitrine.picture.scene.StepNeeds;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.DrawingInput;
+import dev.vitrine.picture.shapes.DrawingSource;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.RecordHighlight;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.TextMeasure;
+import dev.vitrine.picture.sides.SidesLayout;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.run.RecordedMoment;
+import dev.vitrine.ui.course.StepReplay;
+import dev.vitrine.ui.run.RunSpan;
+import dev.vitrine.ui.run.StillRecords;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// The stage of one step of a [PlayedLesson], as the lesson view draws it. On the JavaFX thread.
+public final class StepPicture implements DrawingSource {
+    private final StageLayout layout = new StageLayout();
+    private final @Nullable SidesLayout sides;
+    private final ViewDirective.Resolved look;
+    private final PlayedLesson.State state;
+    private final int index;
+    private final boolean isResult;
+    private RecordedMoment left;
+    private RecordedMoment right;
+    private Snapshot shown;
+    private long nowMs;
+
+    /// @param index of the step, from 0 through all chapters
+    /// @param isResult false for the moment before the step acts
+    public StepPicture(PlayedLesson played, int index, boolean isResult) {
+        PlayedLesson.Result result = played.results().get(index);
+        this.index = index;
+        this.isResult = isResult;
+        look = result.look();
+        state = isResult ? result.after() : result.before();
+        StepReplay.Moments moments = played.moments(new RunSpan(state.mark(), state.mark()));
+        left = moments.left().getLast();
+        right = moments.right().isEmpty() ? left : moments.right().getLast();
+        shown = state.left();
+        nowMs = StillSnapshots.laterMs(shown);
+        layout.setContents(StillRecords.of(() -> left));
+        sides = played.connect(layout, StillRecords.of(() -> right));
+        if (sides != null) {
+            sides.showRight(state.right());
+        }
+    }
+
+    /// Draws what the texts of a lesson refer to.
+    ///
+    /// @param lesson may have other texts than the one that was played
+    /// @param more what to draw besides
+    public void word(Lesson lesson, List<Reference> more) {
+        List<Step> steps = lesson.allSteps();
+        Set<Term> terms = EnumSet.allOf(Term.class);
+        if (lesson.knows() != null) {
+            terms.retainAll(lesson.knows());
+            steps.subList(0, index + 1).forEach(each -> terms.addAll(each.guidance().introduces()));
+        }
+        Step step = steps.get(index);
+        Stream<Reference> own =
+                step.guidance().references().stream()
+                        .filter(each -> isResult || !each.isResult())
+                        .map(each -> each.withValues(state::filled, state.names()));
+        layout.setOptions(
+                new StageOptions(
+                        true,
+                        terms,
+                        List.of(),
+                        step.actions(),
+                        Stream.concat(own, more.stream()).toList(),
+                        null,
+                        StageAnswers.NONE,
+                        lesson.names()));
+        layout.setNeeds(StepNeeds.ofStep(lesson, lesson.stepNumbers().get(index)).with(more));
+    }
+
+    public PlayedLesson.State state() {
+        return state;
+    }
+
+    /// Those of the step's texts, with their values.
+    public List<Reference> references() {
+        return layout.options().references();
+    }
+
+    /// From now on the picture shows the moments of a replay.
+    StepReplay replay(RunSpan span, StepReplay.Moments moments) {
+        return new StepReplay(
+                span,
+                moments,
+                (onLeft, onRight, _, atMs) -> {
+                    left = onLeft;
+                    shown = onLeft.snapshot();
+                    nowMs = Math.max(atMs, shown.atMs());
+                    if (sides != null && onRight != null) {
+                        right = onRight;
+                        sides.showRight(onRight.snapshot());
+                    }
+                },
+                layout.flow());
+    }
+
+    @Override
+    public String id() {
+        return layout.id();
+    }
+
+    @Override
+    public String describe(Snapshot any) {
+        return layout.describe(shown);
+    }
+
+    @Override
+    public Drawing draw(DrawingInput asked, TextMeasure measure) {
+        List<Subject> pointedOut =
+                Stream.of(
+                                look.highlighted().stream(),
+                                Stream.ofNullable(look.selected()),
+                                references().stream().flatMap(each -> each.subjects().stream()))
+                        .flatMap(each -> each)
+                        .distinct()
+                        .toList();
+        DrawingInput input =
+                new DrawingInput(
+                        shown,
+                        nowMs,
+                        asked.width(),
+                        asked.height(),
+                        asked.travelMs(),
+                        look.selected() instanceof Subject.OfGroup group ? group : null,
+                        RecordHighlight.NONE,
+                        pointedOut,
+                        asked.palette(),
+                        asked.frameMs());
+        DrawingSource source = sides == null ? layout : sides;
+        return withoutButtons(StillRecords.settled(() -> source.draw(input, measure)));
+    }
+
+    private static Drawing withoutButtons(Drawing drawing) {
+        List<Box> buttons =
+                drawing.elements().stream()
+                        .filter(each ->
+                                each.role() == DrawnElement.Role.BUTTON && each.action() != null)
+                        .map(each -> each.bounds().inset(-2))
+                        .toList();
+        return new Drawing(
+                drawing.width(),
+                drawing.height(),
+                drawing.shapes().stream()
+                        .filter(shape ->
+                                buttons.stream()
+                                        .noneMatch(box ->
+                                                box.contains(
+                                                        shape instanceof Shape.Icon icon
+                                                                ? icon.box()
+                                                                : shape.bounds())))
+                        .toList(),
+                drawing.elements());
+    }
+}
