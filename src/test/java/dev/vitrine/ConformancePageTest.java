@@ -92,6 +92,27 @@ class ConformancePageTest {
                 This page is generated from the scripts:
                 `mvn -q test -Dwrite`.
 
+                ## The lessons on Apache Kafka
+
+                `mvn -q test -Pconformance -Dtest=LessonsOnKafkaTest` plays the lesson files on processes of Kafka 4.4.
+                A relay holds requests, and Vitrine observes as `vitrine watch` does. It also reads the brokers' files.
+                `-Dlessons=a,b` chooses lessons. The figures are from Linux with two cores.
+
+                | lessons | facts that held | not checked |
+                |---|---|---|
+                | `rebalance` | 4 | 10 |
+                | `noisy-neighbour` | 1 | 7 |
+                | `numbered-batches` | 8 | 3 |
+                | `epochs`, `fenced-producer`, `lag-grows`, `lost-answer`, `nearest-replica`, `racks` | 43 | 6 |
+                | the other 44 | 416 | 0 |
+
+                - A fact is not checked if it needs what the observer cannot see, such as a throttle or a revocation.
+                - Values come from polls. So `now` may be three seconds late, a wait gets 20 seconds more, and
+                  `always` and `never` see only the polled states. Answers to SyncGroup wait for a poll.
+                - Sessions, elections and lagging replicas get longer timeouts, because several JVMs share the cores.
+                - Questions, challenges and exercises are left out. So are `two-teams` and `share-group`, which need
+                  logins and the state of a share group. A diagnosis plays one case.
+
                 ## Known differences
 
                 | area | where | why |

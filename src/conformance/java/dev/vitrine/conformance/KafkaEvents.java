@@ -1,6 +1,7 @@
 package dev.vitrine.conformance;
 
 import dev.vitrine.event.Event;
+import dev.vitrine.event.Reason;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.watch.Connections;
 import dev.vitrine.watch.Look;
@@ -149,7 +150,20 @@ final class KafkaEvents implements AutoCloseable {
 
     /// A cluster of Vitrine is ready when each node has reported each broker.
     private void brokers(Event.ClusterObserved poll) {
+        // A controller that runs, but no longer answers as the leader, has resigned.
+        if (poll.controller() < 0 && published.remove("leader") instanceof Integer former) {
+            events.accept(
+                    new Event.QuorumRoleTaken(
+                            former,
+                            atMs,
+                            poll.controllerEpoch(),
+                            Event.QuorumRole.RESIGNED,
+                            -1,
+                            Reason.NONE));
+            published.put("controller", -1);
+        }
         if (poll.controller() >= 0 && isNew("controller", poll.controllerEpoch())) {
+            published.put("leader", poll.controller());
             events.accept(
                     new Event.ControllerActivated(poll.controller(), atMs, poll.controllerEpoch()));
         }
