@@ -396,4 +396,35 @@ class GridSignsTest extends GridLesson {
 
         assertThat(draw().element("has-read-ann")).isNull();
     }
+
+    @Test
+    void aWatchedRebalanceHasUnknownOwners() {
+        script.emit(
+                new Event.ClusterObserved(
+                        Event.OUTSIDE,
+                        script.nowMs(),
+                        true,
+                        Stream.of(1, 2, 3)
+                                .map(id ->
+                                        new Event.SeenBroker(
+                                                id, "127.0.0.1", 9_091 + id, "", true, true))
+                                .toList(),
+                        1,
+                        1,
+                        List.of(),
+                        List.of()));
+        script.group(
+                1,
+                "kitchen",
+                "classic",
+                "PreparingRebalance",
+                1,
+                "range",
+                List.of(ClusterScript.member("ann", "orders")));
+
+        assertThat(draw().labels())
+                .extracting(Shape.Label::text)
+                .contains("owner not visible")
+                .doesNotContain("nobody reads");
+    }
 }

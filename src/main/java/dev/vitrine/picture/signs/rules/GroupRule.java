@@ -193,6 +193,16 @@ public record GroupRule(StageScene scene, GroupView group) {
         List<Subject> about = new ArrayList<>(List.of(new Subject.OfGroup(group)));
         partitions.forEach(
                 each -> about.add(new Subject.OfPartition(each.topic(), each.partition())));
+        GroupView view = scene.snapshot().group(group);
+        // Kafka describes no assignment during a rebalance, although members may still read.
+        if (scene.snapshot().isWatched() && view != null && view.state().isRebalancing()) {
+            return scene.note(
+                    id,
+                    Look.QUIET,
+                    new SignMeaning(Sign.NOTE, about, null, Ink.MUTED),
+                    say("owner not visible"),
+                    "?");
+        }
         return scene.note(
                 id,
                 Look.STRONG,
