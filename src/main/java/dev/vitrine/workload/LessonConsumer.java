@@ -450,6 +450,10 @@ public final class LessonConsumer extends ReadingClient {
         @Override
         public void onPartitionsAssigned(Collection<TopicPartition> partitions) {
             emit(Event.RebalanceStep.ASSIGNED, partitions);
+            // Otherwise the poll that has brought them would also fetch them.
+            if (pausing) {
+                kafka.pause(partitions);
+            }
         }
 
         private void emit(Event.RebalanceStep step, Collection<TopicPartition> partitions) {

@@ -333,4 +333,25 @@ class LessonConsumerTest {
 
         await(e -> e instanceof Event.ConsumerProgressed c && c.consumed() == 5);
     }
+
+    @Test
+    void aPausedConsumerReadsNothingAfterARebalance() {
+        workload.startConsumer(
+                plan(Commit.AFTER_PROCESSING, 0).with("heartbeat.interval.ms", "50"));
+        await(e -> e instanceof Event.OffsetCommitted c && c.offset() == 5);
+        workload.pause("billing-1");
+        await(e -> e instanceof Event.ConsumerPaused p && !p.partitions().isEmpty());
+        workload.send("checkout", 1);
+        await(e -> e instanceof Event.ProducerProgressed p && p.acknowledged() == 6);
+
+        // Whether one poll has time for both the rebalance and a fetch is chance.
+        for (int i = 2; i < 9; i++) {
+            workload.startConsumer(
+                    ConsumerPlan.of("billing-" + i, "billing", "orders")
+                            .with("heartbeat.interval.ms", "50"));
+            await(e -> e instanceof Event.ConsumerPaused p && !p.partitions().isEmpty());
+        }
+
+        assertThat(workload.ledger().consumed("billing-1").records()).isEqualTo(5);
+    }
 }

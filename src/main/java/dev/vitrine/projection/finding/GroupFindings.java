@@ -171,6 +171,10 @@ record GroupFindings(Snapshot now, GroupView group) {
                         "",
                         Message.of(
                                 incident.committed() == 0
+                                                || now.clients().stream()
+                                                        .anyMatch(each ->
+                                                                each.group().equals(group.name())
+                                                                        && now.isPaused(each))
                                         ? "Lag counts from the commit. It falls only while a"
                                                 + " consumer reads and commits."
                                         : "Faster consumers help. So do more consumers, up to one"
