@@ -115,10 +115,12 @@ final class EditorJourneyTest {
         open.choose("time-save-deeds");
         reads("#edit-verdict", "Plays");
         assertThat(saved().steps()).isEqualTo(4);
+        assertThat(saved().allSteps().getFirst().explanation()).doesNotContain("joined");
 
         open.click("#edit-step-2");
         type("#edit-explain", SENTENCE);
         refer("#edit-explain", "took over", "took-over-orders-1@3");
+        refer("#edit-explain", "Broker", "cell-orders-1@3-0");
         assertThat(Fx.on(() -> ((Label) open.node("#edit-verdict")).getText()))
                 .as("texts need no new run")
                 .startsWith("Plays");
@@ -127,7 +129,7 @@ final class EditorJourneyTest {
         reads("#edit-right", "Broker 3");
         assertThat(saved().allSteps().get(1).guidance().references())
                 .extracting(Reference::address)
-                .containsExactly("took-over: orders-1 on 3");
+                .containsExactly("orders-1 0", "took-over: orders-1 on 3");
 
         play();
         open.click("#to-editor");

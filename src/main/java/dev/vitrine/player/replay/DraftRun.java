@@ -3,6 +3,7 @@ package dev.vitrine.player.replay;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.fault.Fault;
+import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.edit.ProposedFacts;
@@ -18,6 +19,8 @@ import dev.vitrine.projection.snapshot.Snapshot;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// One trial run of a lesson that is about to be saved, without a window and with idle time
@@ -41,13 +44,19 @@ final class DraftRun implements Audience {
                 Player.open(lesson, lesson.timings(), new EventHub(), config -> config)) {
             DraftRun run = new DraftRun(player);
             player.setHurrying(true);
-            run.broken = player.play(run).broken();
+            run.broken = player.play(run).broken().replaceFirst("\\.$", "");
             return run;
         }
     }
 
     @Override
     public void onReady() {
+        try {
+            // The first rebalance is not the result of the first step.
+            player.execute(new Action.Settle(false), true);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
         states.add(player.now());
     }
 
@@ -112,7 +121,19 @@ final class DraftRun implements Audience {
                                 .map(Headline::of))
                 .flatMap(each -> each)
                 .filter(each -> each.atMs() >= fromMs)
+                .filter(each ->
+                        each.news() == null
+                                || each.news().kind() != News.Kind.REBALANCE
+                                || !owners(now).equals(owners(states.get(step))))
                 .map(each -> say(each.text()))
                 .toList();
+    }
+
+    /// Consumers that restart for an action rebalance, but that is not its result.
+    private static Set<String> owners(Snapshot state) {
+        return state.groups().stream()
+                .flatMap(each -> each.members().stream())
+                .map(each -> each.clientId() + each.assignment())
+                .collect(Collectors.toSet());
     }
 }

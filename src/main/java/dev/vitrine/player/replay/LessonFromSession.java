@@ -49,7 +49,7 @@ public record LessonFromSession(Lesson lesson, List<String> remarks) {
                         "",
                         title,
                         say("Recorded in free play."),
-                        say("Watch what each step does to leaders, in-sync replicas and logs."),
+                        say("Watch what each step changes."),
                         "basics",
                         List.of(),
                         timings,

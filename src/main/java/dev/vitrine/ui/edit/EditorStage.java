@@ -2,6 +2,7 @@ package dev.vitrine.ui.edit;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.edit.EditedText;
@@ -49,7 +50,6 @@ final class EditorStage extends BorderPane {
                             Sign.LEADER,
                             Sign.TOOK_OVER,
                             Sign.NO_LEADER,
-                            Sign.ISR,
                             Sign.ACTIVE_CONTROLLER,
                             Sign.ACKS,
                             Sign.CONTINUED,
@@ -72,6 +72,8 @@ final class EditorStage extends BorderPane {
     private @Nullable StepPicture picture;
     private @Nullable Shown shown;
     private @Nullable TextRow row;
+
+    private List<Object> worded = List.of();
 
     private record Shown(PlayedLesson run, int step, boolean isResult) {}
 
@@ -142,11 +144,9 @@ final class EditorStage extends BorderPane {
             picture = next == null ? null : new StepPicture(next.run, step, next.isResult);
             stage.setSource(picture == null ? new StageLayout() : picture);
         }
-        if (picture != null) {
-            picture.word(model.document().lesson(), isLinking() ? OFFERED : List.of());
-        }
+        word(step);
         stage.setVisible(picture != null);
-        stage.redraw();
+
         absent.setText(
                 picture != null
                         ? ""
@@ -155,6 +155,26 @@ final class EditorStage extends BorderPane {
                                 : say("The lesson stops before the end of this step."));
         showSentence(text);
         hint.setText(hint(text));
+    }
+
+    /// Most keys change no reference, and need no new picture.
+    private void word(int step) {
+        Lesson lesson = model.document().lesson();
+        List<Object> next =
+                List.of(
+                        Optional.ofNullable(shown),
+                        Optional.ofNullable(row),
+                        isLinking(),
+                        lesson.allSteps().get(step).guidance().references().stream()
+                                .map(each -> each.phrase() + each.address())
+                                .toList());
+        if (picture != null && !next.equals(worded)) {
+            // Without references the picture has its usual signs, and must not move away from the
+            // mouse.
+            picture.word(lesson, isLinking() && lesson.hasReferences() ? OFFERED : List.of());
+            stage.redraw();
+        }
+        worded = next;
     }
 
     private String hint(TextRow text) {

@@ -71,6 +71,7 @@ final class QuestionFields extends VBox {
         for (int i = 0; i < choices.size(); i++) {
             HBox line = line(choices.get(i) + "/answer", say("Choice %s", i + 1));
             line.getChildren().getFirst().setId("edit-answer-" + (i + 1));
+            line.getChildren().addFirst(new Label(Integer.toString(i + 1)));
             if (right >= 0) {
                 addControls(line, i, right, group);
             }

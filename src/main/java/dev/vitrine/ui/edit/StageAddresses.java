@@ -4,10 +4,10 @@ import dev.vitrine.event.TopicPartition;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.ViewDirective;
-import dev.vitrine.picture.logs.RecordLink;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Subject;
 
 import java.util.Comparator;
@@ -27,13 +27,17 @@ final class StageAddresses {
     }
 
     static Optional<String> of(DrawnElement element) {
-        if (element.value() instanceof RecordLink record) {
-            return Optional.of(record.place().id() + " " + record.place().offset());
-        }
         if (element.value() instanceof SignMeaning meaning) {
             Optional<String> thing =
                     meaning.about().stream().flatMap(each -> of(each).stream()).findFirst();
             Sign sign = meaning.sign();
+            Snapshot.Range offsets = meaning.offsets();
+            if (element.role() == DrawnElement.Role.RECORD
+                    && offsets != null
+                    && element.subject()
+                            instanceof Subject.OfReplica(String topic, int partition, int _)) {
+                return Optional.of(new TopicPartition(topic, partition) + " " + offsets.from());
+            }
             if (sign == null) {
                 return thing;
             }
