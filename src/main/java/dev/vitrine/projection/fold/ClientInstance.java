@@ -28,6 +28,9 @@ final class ClientInstance implements Copyable {
     /// How far apart the correlation ids of two connections of a Java client may be.
     private static final int CORRELATION_GAP_MAX = 8;
 
+    /// A new consumer has sent fewer requests when it joins its group.
+    private static final int REQUESTS_TO_JOIN_MAX = 100;
+
     /// With more topics than this, a new topic says nothing about a connection.
     private static final int TOPICS_MAX = 256;
 
@@ -130,6 +133,7 @@ final class ClientInstance implements Copyable {
     /// Whether a connection with the same client id can belong to this client.
     boolean mayOwn(ClientConnection connection) {
         return isNamedBy(connection)
+                || joinsAgainOn(connection)
                 || !(differ(software, connection.software)
                         || isAnotherUser(connection)
                         || hasAnotherRole(connection)
@@ -171,6 +175,17 @@ final class ClientInstance implements Copyable {
 
     private boolean owns(TopicPartition id) {
         return assignment.getOrDefault(id.topic(), List.of()).contains(id.partition());
+    }
+
+    /// A member that has lost its id is known by the number of its next request.
+    private boolean joinsAgainOn(ClientConnection connection) {
+        return software.startsWith(JAVA)
+                && connection.isOfMember
+                && group.equals(connection.group)
+                && connection.firstCorrelationId > REQUESTS_TO_JOIN_MAX
+                && connections.stream()
+                        .anyMatch(each ->
+                                each.lastCorrelationId + 1 == connection.firstCorrelationId);
     }
 
     private boolean isCountedOnBy(ClientConnection connection) {

@@ -429,4 +429,19 @@ final class SameClientIdTest extends EventsByHand {
         assertThat(Findings.of(projector.snapshot()).about(new Subject.OfClient(ID)).toString())
                 .doesNotContain("is not a member");
     }
+
+    @Test
+    void aJavaMemberThatJoinsAgainWithoutItsIdKeepsItsCard() {
+        software = "apache-kafka-java 4.4.0";
+        Connection old = at(3).join("billing", "a");
+        stable("billing", "a");
+        old.correlationId = 453;
+        old.heartbeat("billing", "a");
+
+        Connection again = at(3);
+        again.correlationId = 454;
+        again.join("billing", "b");
+
+        assertThat(names()).containsExactly(ID);
+    }
 }
