@@ -218,7 +218,10 @@ final class ActionRunner {
                 && !cluster.clock().isPaused()) {
             // A new share group begins at its first fetch, and members get records in the order in
             // which they ask.
-            observer.await(now -> hasFetchedOrEnded(now, plan), Wait.WITHIN_MS);
+            // Without a controller it may never begin.
+            observer.await(
+                    now -> hasFetchedOrEnded(now, plan) || !now.controller().isKnown(),
+                    Wait.WITHIN_MS);
         }
     }
 
