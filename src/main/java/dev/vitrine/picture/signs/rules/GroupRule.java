@@ -194,13 +194,13 @@ public record GroupRule(StageScene scene, GroupView group) {
         partitions.forEach(
                 each -> about.add(new Subject.OfPartition(each.topic(), each.partition())));
         GroupView view = scene.snapshot().group(group);
-        // Kafka describes no assignment during a rebalance, although members may still read.
-        if (scene.snapshot().isWatched() && view != null && view.state().isRebalancing()) {
+        // Kafka describes no assignment during a rebalance, and no consumer that uses assign().
+        if (scene.snapshot().isWatched() && view != null) {
             return scene.note(
                     id,
                     Look.QUIET,
                     new SignMeaning(Sign.NOTE, about, null, Ink.MUTED),
-                    say("owner not visible"),
+                    view.state().isRebalancing() ? say("owner not visible") : say("no member"),
                     "?");
         }
         return scene.note(
