@@ -77,7 +77,10 @@ public final class CausesFold implements Copyable {
                 nodes.clientStarted(e);
                 transactions.started(e);
             }
-            case Event.UserActed e -> ActionAnswers.add(e, changes);
+            case Event.UserActed e -> {
+                ActionAnswers.add(e, changes);
+                transactions.acted(e);
+            }
             case Event.ConsumerStopping e -> nodes.consumerStopping(e);
             case Event.ClientStopped e -> nodes.clientStopped(e);
             case Event.QuorumRoleTaken e -> quorum.roleTaken(e);

@@ -3,6 +3,7 @@ package dev.vitrine.projection.cause;
 import dev.vitrine.event.Event;
 import dev.vitrine.event.Reason;
 import dev.vitrine.event.TransactionState;
+import dev.vitrine.event.UserAction;
 import dev.vitrine.projection.snapshot.ClusterChange;
 import dev.vitrine.projection.snapshot.Copyable;
 import dev.vitrine.projection.snapshot.SnapshotLimits;
@@ -24,6 +25,12 @@ final class TransactionCauses implements Copyable {
 
     private final Set<String> open = new TreeSet<>();
 
+    /// Producers with a rate. They begin and commit by themselves, which answers no action.
+    private final Set<String> automatic = new TreeSet<>();
+
+    /// What the user has asked of such a producer, until it happens.
+    private final Map<String, UserAction> asked = new TreeMap<>();
+
     TransactionCauses(ChangeLog changes) {
         this.changes = changes;
     }
@@ -32,6 +39,17 @@ final class TransactionCauses implements Copyable {
         String id = e.settings().get("transactional.id");
         if (id != null && producers.size() < SnapshotLimits.TRANSACTIONAL_IDS_MAX) {
             producers.put(id, e.client());
+            if (e.settings().containsKey("rate")) {
+                automatic.add(e.client());
+            } else {
+                automatic.remove(e.client());
+            }
+        }
+    }
+
+    void acted(Event.UserActed e) {
+        if (automatic.contains(e.name())) {
+            asked.put(e.name(), e.action());
         }
     }
 
@@ -64,6 +82,17 @@ final class TransactionCauses implements Copyable {
                 ClusterChange.Kind.TRANSACTION,
                 client == null ? new Subject.OfCluster() : new Subject.OfClient(client),
                 text);
-        changes.done(Message.of("%s.", text));
+        if (client == null || !automatic.contains(client) || isAnswer(client, e.state())) {
+            changes.done(Message.of("%s.", text));
+        }
+    }
+
+    private boolean isAnswer(String client, TransactionState state) {
+        return switch (state) {
+            case ONGOING -> asked.remove(client, UserAction.ASKED_TO_BEGIN);
+            case PREPARE_COMMIT, COMPLETE_COMMIT ->
+                    asked.remove(client, UserAction.ASKED_TO_COMMIT);
+            default -> true;
+        };
     }
 }

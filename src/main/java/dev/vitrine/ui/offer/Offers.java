@@ -16,6 +16,7 @@ import dev.vitrine.ui.offer.Offer.Page;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -131,6 +132,7 @@ public record Offers(Snapshot now, @Nullable LiveRun run) {
                             .filter(it -> it.memberId().equals(id))
                             .map(MemberView::clientId)
                             .findFirst()
+                            .or(() -> formerMember(id))
                             .orElse("");
             case Subject.OfFrame(long number) -> say("frame #%s", number);
             case Subject.OfMessage _, Subject.OfCluster _ -> "";
@@ -153,5 +155,14 @@ public record Offers(Snapshot now, @Nullable LiveRun run) {
     /// Starts a client. If it is paused now, it will be paused again.
     List<Action> starting(String client, Action start) {
         return isPaused(client) ? List.of(start, new Action.PauseClient(client)) : List.of(start);
+    }
+
+    /// The stage is a moment behind, so a card can have a member id that is gone. In the classic
+    /// protocol it begins with the client id.
+    private Optional<String> formerMember(String id) {
+        return now.clients().stream()
+                .map(Snapshot.ClientView::name)
+                .filter(name -> id.startsWith(name + "-"))
+                .max(Comparator.comparingInt(String::length));
     }
 }
