@@ -218,10 +218,10 @@ final class ActionRunner {
                 && !cluster.clock().isPaused()) {
             // A new share group begins at its first fetch, and members get records in the order in
             // which they ask.
-            // Without a controller it may never begin.
+            // During a fault it may never begin.
+            Activity activity = new Activity(cluster, run.workload(), run.timings(), false);
             observer.await(
-                    now -> hasFetchedOrEnded(now, plan) || !now.controller().isKnown(),
-                    Wait.WITHIN_MS);
+                    now -> hasFetchedOrEnded(now, plan) || activity.isStuck(now), Wait.WITHIN_MS);
         }
     }
 

@@ -113,9 +113,13 @@ public final class Activity {
                                         plan == null
                                                 || plan.group().isEmpty()
                                                 || now.hasMembers(plan.group()));
-        return isDone
-                || cluster.clock().nowMs() - sinceMs
-                        >= STILL_WITH_FAULTS_MS * factor + processingMs();
+        return isDone || isStuck(now);
+    }
+
+    /// Whether nothing has changed for longer than all timeouts.
+    public boolean isStuck(Snapshot now) {
+        var _ = next(now);
+        return cluster.clock().nowMs() - sinceMs >= STILL_WITH_FAULTS_MS * factor + processingMs();
     }
 
     /// Whether something is left to do that the cluster can do, however long it has been still.

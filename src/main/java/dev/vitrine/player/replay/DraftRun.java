@@ -15,6 +15,7 @@ import dev.vitrine.projection.finding.Findings;
 import dev.vitrine.projection.news.Headline;
 import dev.vitrine.projection.news.News;
 import dev.vitrine.projection.news.NewsFeed;
+import dev.vitrine.projection.snapshot.Majority;
 import dev.vitrine.projection.snapshot.Snapshot;
 
 import java.util.ArrayList;
@@ -71,6 +72,7 @@ final class DraftRun implements Audience {
     /// Timeouts decide who leads when a majority comes back, or when only some links or disks fail.
     private boolean hasRace(Snapshot now) {
         return !now.controller().isKnown()
+                || Majority.of(now).isLost()
                 || player.run().cluster().faults().stream()
                         .anyMatch(fault ->
                                 switch (fault) {
