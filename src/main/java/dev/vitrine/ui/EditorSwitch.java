@@ -30,6 +30,9 @@ final class EditorSwitch implements EditorPage.Actions {
     /// It stays while its lesson is played, so that changes can still be undone. Null for none.
     private @Nullable EditorPage page;
 
+    /// Its lesson as the course has it.
+    private @Nullable Lesson listed;
+
     /// What the button back to the editor does while more steps are recorded; otherwise null.
     private @Nullable Runnable back;
 
@@ -82,6 +85,7 @@ final class EditorSwitch implements EditorPage.Actions {
         EditorPage created = new EditorPage(file, this, sharing);
         Optional.ofNullable(style).ifPresent(created::applyTheme);
         page = created;
+        listed = created.lesson();
         return created;
     }
 
@@ -93,13 +97,13 @@ final class EditorSwitch implements EditorPage.Actions {
 
     @Override
     public void showLessons() {
-        parts.lessons().list();
+        listIfChanged();
         parts.course().show();
     }
 
     @Override
     public void play(Path file) {
-        parts.lessons().list();
+        listIfChanged();
         parts.lessons().start(file, 1);
     }
 
@@ -151,6 +155,14 @@ final class EditorSwitch implements EditorPage.Actions {
         page = null;
         if (!remark.isEmpty()) {
             notifications.report(remark);
+        }
+    }
+
+    /// A new list replaces the cards, and closes their menus.
+    private void listIfChanged() {
+        if (page != null && !page.lesson().equals(listed)) {
+            listed = page.lesson();
+            parts.lessons().list();
         }
     }
 }

@@ -146,7 +146,8 @@ final class WelcomeJourneyTest {
     @Tag("slow")
     @Tag(Sweep.ONLY_WHOLE)
     void ownWorkIsDiscardedOnlyIfTheUserAgrees() {
-        try (OpenWindow open = OpenWindow.with(WELCOME, preferences(), LESSONS)) {
+        // Without a folder for its settings, the window cannot keep a cluster.
+        try (OpenWindow open = OpenWindow.with(WELCOME, WindowPreferences.none(), LESSONS)) {
             Await.until("one control pulses", () -> control(open).isPresent());
             open.click("#explore");
             Await.until(

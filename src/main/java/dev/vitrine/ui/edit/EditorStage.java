@@ -28,8 +28,10 @@ import javafx.scene.control.MenuItem;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.StackPane;
 import javafx.scene.text.Text;
 import javafx.scene.text.TextFlow;
+import javafx.scene.transform.Scale;
 
 import org.jspecify.annotations.Nullable;
 
@@ -63,6 +65,7 @@ final class EditorStage extends BorderPane {
                     .map(each -> Reference.to(each, List.of(), null))
                     .toList();
 
+    @FXML private StackPane place;
     @FXML private Label absent;
     @FXML private TextFlow sentence;
     @FXML private Label hint;
@@ -73,6 +76,7 @@ final class EditorStage extends BorderPane {
     private @Nullable Shown shown;
     private @Nullable TextRow row;
 
+    private double resolution = 1;
     private List<Object> worded = List.of();
 
     private record Shown(PlayedLesson run, int step, boolean isResult) {}
@@ -81,6 +85,9 @@ final class EditorStage extends BorderPane {
         this.model = model;
         Fxml.load("editor-stage.fxml", this, Map.of("stage", stage));
         stage.setId("edit-stage");
+        stage.setManaged(false);
+        stage.resize(StepPicture.WIDTH, StepPicture.HEIGHT);
+        place.layoutBoundsProperty().subscribe(_ -> fit());
         stage.setTravelMs(0);
         stage.setFocusTraversable(false);
         stage.setOverlay(this::withRings);
@@ -247,6 +254,18 @@ final class EditorStage extends BorderPane {
 
     void applyTheme(Appearance.Style style) {
         stage.setTheme(style.theme());
-        stage.setResolution(style.factor());
+        resolution = style.factor();
+        fit();
+    }
+
+    /// The picture is scaled as a whole, so that it has the arrangement that students get.
+    private void fit() {
+        double scale =
+                Math.min(
+                        place.getWidth() / StepPicture.WIDTH,
+                        place.getHeight() / StepPicture.HEIGHT);
+        stage.getTransforms().setAll(new Scale(scale, scale));
+        stage.setResolution(resolution * scale);
+        stage.relocate(Math.rint((place.getWidth() - scale * StepPicture.WIDTH) / 2), 0);
     }
 }

@@ -1,6 +1,8 @@
 package dev.vitrine.ui.slide;
 
 import static dev.vitrine.text.Texts.say;
+import static dev.vitrine.ui.slide.StepPicture.HEIGHT;
+import static dev.vitrine.ui.slide.StepPicture.WIDTH;
 
 import dev.vitrine.failure.UserFacingException;
 import dev.vitrine.lesson.Lesson;
@@ -36,10 +38,6 @@ import javax.imageio.ImageIO;
 /// @param lesson may have other texts than the one that was played
 /// @param index of the step, from 0 through all chapters
 public record Slide(PlayedLesson played, Lesson lesson, int index) {
-    /// It leaves room for a title on a slide of 16 to 9.
-    private static final double WIDTH = 1_280;
-
-    private static final double HEIGHT = 560;
     private static final double PNG_SCALE = 2;
     private static final int FRAME_MS = 50;
 

@@ -34,6 +34,11 @@ import java.util.stream.Stream;
 
 /// The stage of one step of a [PlayedLesson], as the lesson view draws it. On the JavaFX thread.
 public final class StepPicture implements DrawingSource {
+    /// The size of the lesson view's stage on a laptop. Another size can give another arrangement.
+    public static final double WIDTH = 1_280;
+
+    public static final double HEIGHT = 500;
+
     private final StageLayout layout = new StageLayout();
     private final @Nullable SidesLayout sides;
     private final ViewDirective.Resolved look;
