@@ -351,6 +351,10 @@ public record ConsumerSummary(StageScene scene, StageClient consumer, @Nullable 
                 return List.of(sentence, say("%s of %s", number, all));
             }
         }
+        // Without the number of stored records beside it, each read counts, as in the inspector.
+        if (consumed != null && !scene.options().isLesson()) {
+            number = grouped(consumed.consumed());
+        }
         String sentence = say("has read %s", number);
         return scene.options().showsInternals() ? List.of(sentence, number) : List.of(sentence);
     }

@@ -125,6 +125,7 @@ public final class RecordFlow {
     private final Map<Replica, Track> highWatermarks = new LinkedHashMap<>();
     private final Map<String, Track> acknowledged = new LinkedHashMap<>();
     private final Map<String, Track> consumed = new LinkedHashMap<>();
+    private final Map<String, Track> repeated = new LinkedHashMap<>();
     private final Map<String, Map<TopicPartition, Track>> committed = new LinkedHashMap<>();
 
     /// Counts the deliveries of each share group, so that the picture moves until they arrive.
@@ -178,6 +179,7 @@ public final class RecordFlow {
         highWatermarks.clear();
         acknowledged.clear();
         consumed.clear();
+        repeated.clear();
         committed.clear();
         delivered.clear();
         tables.clear();
@@ -302,7 +304,7 @@ public final class RecordFlow {
         List.of(ends, highWatermarks)
                 .forEach(tracks ->
                         tracks.keySet().removeIf(each -> now.topic(each.id.topic()) == null));
-        List.of(acknowledged, consumed)
+        List.of(acknowledged, consumed, repeated)
                 .forEach(tracks -> tracks.keySet().removeIf(client -> now.client(client) == null));
         List.of(committed, delivered)
                 .forEach(tracks -> tracks.keySet().removeIf(group -> now.group(group) == null));
@@ -541,25 +543,30 @@ public final class RecordFlow {
     private void takeReads(
             Snapshot now, ClientView client, Consumed totals, Reads reads, long atMs) {
         Track track = consumed.computeIfAbsent(client.name(), _ -> new Track());
+        Track repeats = repeated.computeIfAbsent(client.name(), _ -> new Track());
         if (totals.consumed() <= track.last() || atMs == Long.MIN_VALUE) {
-            track.set(totals.consumed(), atMs);
+            repeats.set(totals.duplicates(), track.set(totals.consumed(), atMs));
             return;
         }
         long known = Math.max(track.last(), client.run().recordsBefore());
         for (ReadRun run : reads.since(client.name(), known)) {
             if (run.before() < totals.consumed()) {
                 ReadRun reported = run.upTo(totals.consumed());
-                track.set(
-                        reported.after(),
-                        takeRead(
-                                now,
-                                client,
-                                run.id(),
-                                new Snapshot.Range(reported.from(), reported.to()),
-                                atMs));
+                long arrivesMs =
+                        track.set(
+                                reported.after(),
+                                takeRead(
+                                        now,
+                                        client,
+                                        run.id(),
+                                        new Snapshot.Range(reported.from(), reported.to()),
+                                        atMs));
+                // A report does not say which of its reads are repeats. They count as its last.
+                long later = totals.consumed() - reported.after();
+                repeats.set(Math.max(repeats.last(), totals.duplicates() - later), arrivesMs);
             }
         }
-        track.set(totals.consumed(), atMs);
+        repeats.set(totals.duplicates(), track.set(totals.consumed(), atMs));
     }
 
     /// @return when the records arrive
@@ -640,7 +647,11 @@ public final class RecordFlow {
                             produced.lost());
         }
         if (totals != null && reads != null) {
-            totals = new Consumed(reads.at(frameMs), totals.duplicates());
+            Track repeats = repeated.get(client.name());
+            totals =
+                    new Consumed(
+                            reads.at(frameMs),
+                            repeats == null ? totals.duplicates() : repeats.at(frameMs));
         }
         return client.withTotals(produced, totals);
     }

@@ -303,20 +303,18 @@ public record ProgressRule(StageScene scene, LogRow row, ReadCells readings) {
         // Beside the rule for commits, "waiting" would read as "not fetched yet".
         String text =
                 say(isNamed(Sign.COMMIT_RULE) ? "%s not done" : "%s waiting", count(from, to));
-        if (from == progress().committed()
-                && progress().hasOwner()
-                && (scene.snapshot().isWatched()
-                        || progress().clients().stream()
-                                .anyMatch(each -> each.isHere() && !each.inApp()))) {
+        boolean isLag =
+                from == progress().committed()
+                        && progress().hasOwner()
+                        && (scene.snapshot().isWatched()
+                                || progress().clients().stream()
+                                        .anyMatch(each -> each.isHere() && !each.inApp()));
+        if (isLag) {
             // A broker does not see what a program from outside has processed.
             text = say("lag %s", grouped(to - from));
         }
         List<String> forms = new ArrayList<>(List.of(text));
-        long deleted =
-                readings.cells().stream()
-                        .filter(cell ->
-                                from <= cell.offset() && cell.state() == RecordState.DELETED)
-                        .count();
+        long deleted = isLag ? 0 : deletedFrom(from);
         if (from == progress().committed() && explainsLag(options(), replica())) {
             forms.addFirst(
                     grouped(to)
@@ -328,7 +326,7 @@ public record ProgressRule(StageScene scene, LogRow row, ReadCells readings) {
                     say(
                             "end %s − committed %s = lag %s",
                             grouped(to), grouped(from), grouped(to - from)));
-        } else if (deleted > 0 && readings.cells().getFirst().offset() <= from) {
+        } else if (deleted > 0) {
             forms.addFirst(say("%s (+ %s deleted)", text, deleted));
         }
         return bracket(
@@ -336,6 +334,18 @@ public record ProgressRule(StageScene scene, LogRow row, ReadCells readings) {
                 progress().textInk(),
                 cell -> from <= cell.offset() && cell.offset() < to && readings.gets(cell),
                 forms);
+    }
+
+    /// The deleted records from an offset on, which Kafka's lag includes. Outside the row only
+    /// those before the log start offset are known.
+    private long deletedFrom(long from) {
+        List<Cell> cells = readings.cells();
+        return cells.isEmpty() || cells.getFirst().offset() > from
+                ? row.log().logStartOffset() - from
+                : cells.stream()
+                        .filter(cell ->
+                                from <= cell.offset() && cell.state() == RecordState.DELETED)
+                        .count();
     }
 
     /// Whether the texts refer to the lag of a log, and to the end from which it is computed.

@@ -11,9 +11,11 @@ import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.projection.snapshot.Snapshot.TopicView;
 import dev.vitrine.ui.gallery.Exhibits;
+import dev.vitrine.workload.ledger.ReadRun;
 
 import org.junit.jupiter.api.Test;
 
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -88,6 +90,35 @@ final class RecordFlowTest {
         at(before, 0);
         Snapshot after = withOneMore(before, end - 1);
         assertThat(log(at(after, FRAME_MS), leader).logEndOffset()).isEqualTo(end - 1);
+    }
+
+    @Test
+    void aRepeatCountsOnlyWhenItArrives() {
+        Snapshot healthy = Exhibits.named("stage-healthy").snapshot();
+        at(withReads(healthy, 43, 1), 0);
+        Snapshot after = withReads(healthy, 45, 3);
+        List<ReadRun> again = List.of(new ReadRun(partition(healthy).id(), 0, 2, 43));
+
+        Set<Snapshot.Consumed> shown = new LinkedHashSet<>();
+        for (long ms = FRAME_MS; ms < 10_000; ms += FRAME_MS) {
+            flow.at(after, (_, _) -> again, ms).clients().stream()
+                    .filter(Snapshot.ClientView::consumes)
+                    .forEach(each -> shown.add(each.consumed()));
+        }
+
+        assertThat(shown)
+                .containsExactly(new Snapshot.Consumed(43, 1), new Snapshot.Consumed(45, 3));
+    }
+
+    private static Snapshot withReads(Snapshot in, long reads, long repeats) {
+        Snapshot.Consumed totals = new Snapshot.Consumed(reads, repeats);
+        return in.with(
+                in.topics(),
+                in.clients().stream()
+                        .map(each ->
+                                each.consumes() ? each.withTotals(each.produced(), totals) : each)
+                        .toList(),
+                in.groups());
     }
 
     private Snapshot at(Snapshot now, long frameMs) {
