@@ -425,10 +425,10 @@ public final class ClientColumns {
         }
     }
 
-    /// A consumer that outgrows its room loses details if it fits then. One that the step is about
-    /// keeps its partitions, if it has some and has no button.
+    /// A card that outgrows its room loses details if it fits then. A producer keeps its results. A
+    /// consumer that the step is about keeps its partitions, if it has some and has no button.
     private ClientCard fitted(ClientCard card, double room) {
-        if (card.client().kind() != StageClient.Kind.CONSUMER || card.height() <= room) {
+        if (card.height() <= room) {
             return card;
         }
         Function<ClientDetail, ClientCard> at =
@@ -441,7 +441,7 @@ public final class ClientColumns {
                         && at.apply(ClientDetail.SHORT).height()
                                 > at.apply(ClientDetail.NAME).height()
                         && card.extras().stream().noneMatch(CardPart.Button.class::isInstance);
-        return (keepsPartitions
+        return (keepsPartitions || card.client().kind() != StageClient.Kind.CONSUMER
                         ? Stream.of(ClientDetail.SHORT)
                         : Stream.of(ClientDetail.SHORT, ClientDetail.NAME, ClientDetail.LOW))
                 .filter(detail -> detail.compareTo(card.detail()) > 0)
