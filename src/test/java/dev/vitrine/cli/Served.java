@@ -48,7 +48,9 @@ final class Served implements AutoCloseable {
     /// @return the address of the first broker
     String awaitReady() throws IOException {
         String line = lines.readLine();
-        assertThat(line).startsWith("READY bootstrap=127.0.0.1:");
+        assertThat(line)
+                .as("standard error: %s", errors())
+                .startsWith("READY bootstrap=127.0.0.1:");
         return line.split("[=, ]", -1)[2];
     }
 
