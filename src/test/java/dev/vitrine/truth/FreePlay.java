@@ -182,7 +182,8 @@ final class FreePlay implements AutoCloseable {
                             run.executor().actionLog(),
                             past.firstMs(),
                             past.lastMs(),
-                            ms -> past.at(past.momentAt(ms))));
+                            ms -> past.at(past.momentAt(ms))),
+                    LessonFromSession.Progress.NONE);
         }
     }
 }

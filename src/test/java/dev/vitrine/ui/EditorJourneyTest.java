@@ -207,5 +207,9 @@ final class EditorJourneyTest {
         open.click("#edit-undo");
         reads("#edit-verdict", "Plays");
         assertThat(saved().allSteps().get(1).narration()).isEqualTo("Mine.");
+        open.click("#edit-redo");
+        reads("#edit-trouble", "ten orders are stored");
+        var _ = saved();
+        assertThat(file).hasContent(theirs);
     }
 }

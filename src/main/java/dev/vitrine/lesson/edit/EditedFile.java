@@ -23,6 +23,7 @@ public final class EditedFile {
     private static final int VERSIONS_MAX = 200;
 
     private final Deque<String> earlier = new ArrayDeque<>();
+    private final Deque<String> undone = new ArrayDeque<>();
     private LessonDocument document;
 
     /// What the file had when it was last read or written.
@@ -64,6 +65,7 @@ public final class EditedFile {
         if (field.isEmpty() || !field.equals(typedIn)) {
             remember(document.json().text());
         }
+        undone.clear();
         typedIn = field;
         document = next;
     }
@@ -80,8 +82,22 @@ public final class EditedFile {
     }
 
     public void undo() {
+        move(earlier, undone);
+    }
+
+    public boolean canRedo() {
+        return !undone.isEmpty();
+    }
+
+    public void redo() {
+        move(undone, earlier);
+    }
+
+    private void move(Deque<String> from, Deque<String> to) {
+        LessonDocument next = LessonDocument.of(document.file(), from.pop());
+        to.push(document.json().text());
         typedIn = "";
-        document = LessonDocument.of(document.file(), earlier.pop());
+        document = next;
     }
 
     public boolean isSaved() {

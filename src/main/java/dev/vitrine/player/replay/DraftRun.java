@@ -21,6 +21,7 @@ import dev.vitrine.projection.snapshot.Snapshot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -31,19 +32,22 @@ final class DraftRun implements Audience {
     private final List<Snapshot> states = new ArrayList<>();
 
     private final Player player;
+    private final IntConsumer onStep;
     private String broken = "";
 
     /// The number of steps before the first one with a race.
     private int orderly = Integer.MAX_VALUE;
 
-    private DraftRun(Player player) {
+    private DraftRun(Player player, IntConsumer onStep) {
         this.player = player;
+        this.onStep = onStep;
     }
 
-    static DraftRun of(Lesson lesson) throws InterruptedException {
+    /// @param onStep gets the number of each step that begins, from 1
+    static DraftRun of(Lesson lesson, IntConsumer onStep) throws InterruptedException {
         try (Player player =
                 Player.open(lesson, lesson.timings(), new EventHub(), config -> config)) {
-            DraftRun run = new DraftRun(player);
+            DraftRun run = new DraftRun(player, onStep);
             player.setHurrying(true);
             run.broken = player.play(run).broken().replaceFirst("\\.$", "");
             return run;
@@ -59,6 +63,11 @@ final class DraftRun implements Audience {
             Thread.currentThread().interrupt();
         }
         states.add(player.now());
+    }
+
+    @Override
+    public void onStep(String number, Step step) {
+        onStep.accept(endedSteps() + 1);
     }
 
     @Override

@@ -36,12 +36,23 @@ public record LessonFromSession(Lesson lesson, List<String> remarks) {
     /// After this number of steps that failed, the lesson ends before the next such step.
     private static final int FAILED_STEPS_MAX = 4;
 
+    /// Hears of each step that a trial run begins. All numbers count from 1.
+    public interface Progress {
+        Progress NONE = (_, _, _) -> {};
+
+        void onStep(int run, int step, int steps);
+    }
+
     /// A new lesson. It takes some seconds.
     ///
     /// @param start the cluster with which the session began
     /// @throws UserFacingException if there is no step, or too many
     public static LessonFromSession of(
-            String title, Topology start, TimingPreset timings, RecordedSession session)
+            String title,
+            Topology start,
+            TimingPreset timings,
+            RecordedSession session,
+            Progress progress)
             throws InterruptedException {
         DraftSteps draft = new DraftSteps(session);
         Lesson empty =
@@ -58,18 +69,18 @@ public record LessonFromSession(Lesson lesson, List<String> remarks) {
                         0,
                         null,
                         null);
-        return tried(empty, draft, session);
+        return tried(empty, draft, session, progress);
     }
 
     /// A lesson with more steps in its last chapter.
     ///
     /// @param session what the user did after its last step
-    public static LessonFromSession after(Lesson lesson, RecordedSession session)
+    public static LessonFromSession after(Lesson lesson, RecordedSession session, Progress progress)
             throws InterruptedException {
         DraftSteps draft = new DraftSteps(session);
         return draft.steps().isEmpty()
                 ? new LessonFromSession(lesson, session.leftOut())
-                : tried(lesson.repeatable(), draft, session);
+                : tried(lesson.repeatable(), draft, session, progress);
     }
 
     /// Kafka's automatic leader election is off, so that leaders do not change while a student
@@ -97,7 +108,8 @@ public record LessonFromSession(Lesson lesson, List<String> remarks) {
         return actions.stream().filter(kind::isInstance).map(kind::cast).toList();
     }
 
-    private static LessonFromSession tried(Lesson base, DraftSteps draft, RecordedSession session)
+    private static LessonFromSession tried(
+            Lesson base, DraftSteps draft, RecordedSession session, Progress progress)
             throws InterruptedException {
         List<String> remarks = new ArrayList<>(session.leftOut());
         List<DraftStep> steps = new ArrayList<>(draft.steps());
@@ -115,7 +127,10 @@ public record LessonFromSession(Lesson lesson, List<String> remarks) {
                     DraftRun.of(
                             with(
                                     base,
-                                    steps.stream().map(each -> each.with(List.of(), "")).toList()));
+                                    steps.stream().map(each -> each.with(List.of(), "")).toList()),
+                            step ->
+                                    progress.onStep(
+                                            runs.size() + 1, step, base.steps() + steps.size()));
             int failed = run.endedSteps() - base.steps();
             if (run.broken().isEmpty()) {
                 runs.add(run);

@@ -87,7 +87,7 @@ public record RecordedSession(
                                 say(
                                         "The request %s of the console or a program is left out.",
                                         each)));
-        if (requests.stream().anyMatch(each -> each.endsWith("AlterConfigs"))) {
+        if (requests.contains("AlterConfigs") || requests.contains("IncrementalAlterConfigs")) {
             sentences.add(
                     say(
                             "The console or a program has changed settings. The lesson has only"

@@ -25,6 +25,7 @@ import dev.vitrine.ui.model.Catalogue;
 import dev.vitrine.ui.run.Branch.Script;
 import dev.vitrine.ui.run.TimeTravel;
 
+import javafx.application.Platform;
 import javafx.stage.FileChooser.ExtensionFilter;
 
 import org.jspecify.annotations.Nullable;
@@ -135,9 +136,13 @@ public final class UserLessons {
         Path to = isBusy ? null : choose("my-lesson.json");
         if (to != null) {
             tryOut(
-                    () ->
+                    progress ->
                             LessonFromSession.of(
-                                    title(to), script.topology(), script.timings(), session.get()),
+                                    title(to),
+                                    script.topology(),
+                                    script.timings(),
+                                    session.get(),
+                                    progress),
                     lesson -> write(to, () -> LessonWriter.write(lesson)));
         }
     }
@@ -156,7 +161,7 @@ public final class UserLessons {
                     () -> then.accept(lesson));
         } else if (!isBusy) {
             Supplier<RecordedSession> session = recorded(script, fromMs);
-            tryOut(() -> LessonFromSession.after(lesson, session.get()), then);
+            tryOut(progress -> LessonFromSession.after(lesson, session.get(), progress), then);
         }
     }
 
@@ -168,14 +173,28 @@ public final class UserLessons {
                         script.actionLog(), fromMs, untilMs, ms -> run.at(run.momentAt(ms)));
     }
 
-    private void tryOut(Commands.Waiting<LessonFromSession> steps, Consumer<Lesson> then) {
+    private interface Trial {
+        LessonFromSession play(LessonFromSession.Progress progress) throws InterruptedException;
+    }
+
+    /// Any thread may call.
+    private void showProgress(int run, int step, int steps) {
+        Platform.runLater(() ->
+                notifications.progress(
+                        say(
+                                "Playing your actions twice, to find what holds each time: run %s,"
+                                        + " step %s of %s …",
+                                run, step, steps)));
+    }
+
+    private void tryOut(Trial steps, Consumer<Lesson> then) {
         isBusy = true;
         notifications.begin(
                 say(
                         "Playing your actions twice, to find what holds each time. This can take a"
                                 + " minute …"));
         commands.ask(
-                Commands.waiting(steps),
+                Commands.waiting(() -> steps.play(this::showProgress)),
                 made -> {
                     isBusy = false;
                     notifications.progressEnded();

@@ -72,6 +72,10 @@ final class EditorModel implements AutoCloseable {
         return file.isSaved() && !hasConflict;
     }
 
+    boolean canRedo() {
+        return file.canRedo();
+    }
+
     boolean canUndo() {
         return file.canUndo();
     }
@@ -104,6 +108,10 @@ final class EditorModel implements AutoCloseable {
 
     void undo() {
         edit(file::undo);
+    }
+
+    void redo() {
+        edit(file::redo);
     }
 
     /// Ends a conflict.

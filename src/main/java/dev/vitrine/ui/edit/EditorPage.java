@@ -51,6 +51,7 @@ public final class EditorPage extends BorderPane {
     @FXML private Label saved;
     @FXML private Label verdict;
     @FXML private Button undo;
+    @FXML private Button redo;
     @FXML private MenuButton share;
     @FXML private Button play;
     @FXML private VBox side;
@@ -117,6 +118,7 @@ public final class EditorPage extends BorderPane {
             }
         });
         undo.setOnAction(_ -> rebuild(model::undo));
+        redo.setOnAction(_ -> rebuild(model::redo));
         join.setOnAction(_ -> rebuild(() -> model.join(step)));
         delete.setOnAction(
                 _ -> rebuild(() -> model.change("", document -> document.withoutStep(step))));
@@ -125,8 +127,11 @@ public final class EditorPage extends BorderPane {
     }
 
     private void pressed(KeyEvent event) {
-        if (event.isShortcutDown() && !event.isShiftDown() && event.getCode() == KeyCode.Z) {
-            undo.fire();
+        // Windows reports AltGr, which types a character, as Ctrl and Alt.
+        if (event.isShortcutDown()
+                && !event.isAltDown()
+                && (event.getCode() == KeyCode.Z || event.getCode() == KeyCode.Y)) {
+            (event.isShiftDown() || event.getCode() == KeyCode.Y ? redo : undo).fire();
             steps.requestFocus();
             event.consume();
         } else if (event.getCode() == KeyCode.ENTER && !row.selection().isEmpty()) {
@@ -191,6 +196,7 @@ public final class EditorPage extends BorderPane {
                         : say("%s, not saved yet", file().getFileName()));
         showVerdict();
         undo.setDisable(!model.canUndo());
+        redo.setDisable(!model.canRedo());
         join.setDisable(step < 0 || !document.canJoin(step));
         delete.setDisable(step < 0 || document.steps().size() == 1);
         PanelParts.show(record, document.json().has("/chapters") && lesson().sideBySide() == null);

@@ -157,7 +157,8 @@ final class SessionReplayTest {
                                             live.executor().actionLog(),
                                             recording.firstMs(),
                                             untilMs,
-                                            this::at))
+                                            this::at),
+                                    LessonFromSession.Progress.NONE)
                             .lesson());
         }
 
