@@ -1271,6 +1271,21 @@ public sealed interface Event {
             long lastOffset)
             implements Event {}
 
+    /// Lost records are back, because a former leader that still had them leads again.
+    record RecordsRestored(
+            int node,
+            long atMs,
+            String client,
+            String topic,
+            int partition,
+            long baseOffset,
+            long lastOffset)
+            implements Event {
+        public long count() {
+            return lastOffset - baseOffset + 1;
+        }
+    }
+
     // ---- a cluster that is watched from outside ------------------------------------------------
 
     /// A poll has ended. The events that follow with the same time are the differences from the

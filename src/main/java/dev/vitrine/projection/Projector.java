@@ -328,7 +328,11 @@ public final class Projector implements Copyable {
             case Event.ClientBelieved e -> clientMetadata.onClientBelieved(e);
             case Event.RecordsLost e -> {
                 topics.recordsLost(e);
-                clients.recordsLost(e);
+                clients.addLost(e.client(), e.lastOffset() - e.baseOffset() + 1);
+            }
+            case Event.RecordsRestored e -> {
+                topics.recordsRestored(e);
+                clients.addLost(e.client(), -e.count());
             }
         }
     }

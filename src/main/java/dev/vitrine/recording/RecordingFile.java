@@ -52,7 +52,7 @@ public final class RecordingFile {
     /// - 11: commit 4dede6e0
     /// - 12: commit fd9cc765
     /// - 13: has the `offsets` of an answer, and the session timeout of a member
-    /// - 14: has `ClusterObserved`
+    /// - 14: has `ClusterObserved` and `RecordsRestored`
     static final int VERSION = 14;
 
     /// The oldest version that can be read: the first release.

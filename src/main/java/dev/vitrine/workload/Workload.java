@@ -406,7 +406,8 @@ public final class Workload implements AutoCloseable {
     }
 
     /// Reads a partition from its leader and updates the ledger with lost, restored and duplicate
-    /// records. Newly lost records cause an [Event.RecordsLost].
+    /// records. Newly lost records cause an [Event.RecordsLost], and restored ones an
+    /// [Event.RecordsRestored].
     ///
     /// @param leaderLogEnd returns the leader's current log end offset, or -1 without a leader;
     ///   called after the list of records is fixed
@@ -428,7 +429,8 @@ public final class Workload implements AutoCloseable {
             }
             audited = found.get();
         }
-        emitLost(audited.lost());
+        emit(audited.restored(), Event.RecordsRestored::new);
+        emit(audited.lost(), Event.RecordsLost::new);
         return audited.undecided() > 0 ? AuditResult.UNDECIDED : AuditResult.DECIDED;
     }
 
@@ -440,26 +442,37 @@ public final class Workload implements AutoCloseable {
         DECIDED
     }
 
+    private interface SeriesEvent {
+        Event of(
+                int node,
+                long atMs,
+                String client,
+                String topic,
+                int partition,
+                long baseOffset,
+                long lastOffset);
+    }
+
     /// One event for each series of a producer's records with consecutive offsets.
-    private void emitLost(List<RecordFate> lost) {
+    private void emit(List<RecordFate> records, SeriesEvent event) {
         int from = 0;
-        while (from < lost.size()) {
-            RecordFate first = lost.get(from);
+        while (from < records.size()) {
+            RecordFate first = records.get(from);
             int to = from + 1;
-            while (to < lost.size()
-                    && lost.get(to).offset() == lost.get(to - 1).offset() + 1
-                    && lost.get(to).id().producer().equals(first.id().producer())) {
+            while (to < records.size()
+                    && records.get(to).offset() == records.get(to - 1).offset() + 1
+                    && records.get(to).id().producer().equals(first.id().producer())) {
                 to++;
             }
             events.accept(
-                    new Event.RecordsLost(
+                    event.of(
                             Event.OUTSIDE,
                             clock.nowMs(),
                             first.id().producer(),
                             first.topic(),
                             first.partition(),
                             first.offset(),
-                            lost.get(to - 1).offset()));
+                            records.get(to - 1).offset()));
             from = to;
         }
     }

@@ -53,6 +53,10 @@ final class RawHistory {
     /// By keys such as `queue orders-0 7`.
     final Map<String, ShareRange> shares = new HashMap<>();
 
+    /// The start offset that a leader last loaded for a share group, by keys such as `queue
+    /// orders-0`.
+    final Map<String, Long> loadedStarts = new HashMap<>();
+
     /// How often a group has got a record, by the same keys. The threads of the consumers write it.
     final Map<String, Integer> reads = new ConcurrentHashMap<>();
 
@@ -128,6 +132,9 @@ final class RawHistory {
                 believed.put(e.client(), ids(e.assignment()));
                 beliefs.put(e.client(), e);
             }
+            case Event.SharePartitionLoaded e ->
+                    loadedStarts.put(
+                            e.group() + " " + e.topic() + "-" + e.partition(), e.startOffset());
             case Event.ShareRecordsChanged e ->
                     e.ranges()
                             .forEach(range ->

@@ -187,6 +187,12 @@ final class SentenceClaims {
                 (it, truth) -> then(it, truth, broker(it) + " truncated " + it.partition()));
         claims.add(
                 "sentence",
+                "Lost records of @ are back, .*",
+                (it, truth) ->
+                        truth.history.has(".* gave up " + it.word(1))
+                                && truth.partition(it.word(1)).leaderEpoch() >= 2);
+        claims.add(
+                "sentence",
                 "@ lost records, .*",
                 (it, truth) -> truth.history.has(".* gave up " + it.word(1)));
         claims.add(

@@ -190,6 +190,14 @@ final class SignClaims {
                                         || truth.record(it.partition(), offset, _ -> false)));
         claims.add(
                 "sign NOTE",
+                "no partitions",
+                (it, truth) ->
+                        truth.history.partitions.values().stream()
+                                .noneMatch(each ->
+                                        !each.topic().startsWith("__")
+                                                && each.replicas().contains(it.node())));
+        claims.add(
+                "sign NOTE",
                 "no replica of @",
                 (it, truth) -> !truth.partition(it.word(1)).replicas().contains(it.node()));
         claims.add(
@@ -430,7 +438,10 @@ final class SignClaims {
                                 it.partition(),
                                 log ->
                                         log.logEndOffset()
-                                                < truth.committed(it.group(), it.partition())));
+                                                < truth.history.loadedStarts.getOrDefault(
+                                                        it.group() + " " + it.partition(),
+                                                        truth.committed(
+                                                                it.group(), it.partition()))));
         claims.add(
                 "sign POSITION",
                 "fetches at #.*",

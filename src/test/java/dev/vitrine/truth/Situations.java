@@ -65,6 +65,23 @@ heal
 ? shop lost .*acks=1.*
 """),
                 Arguments.of(
+                        "restored",
+"""
+{'createTopic':{'name':'orders','replicas':[[2,1]],'settings':{'min.insync.replicas':'2'}}}
+{'startProducer':{'name':'shop','topic':'orders','acks':'1','recordsPerSecond':3}}
+? .*
+? .*
+cut 2 1
+cut 2 3
+! [0-9]+ lost, unnoticed
+{'pauseClient':'shop'}
+kill 1
+heal
+! Leader: 2; was 1.*
+restart 1
+? Lost records of orders-0 are back.*
+"""),
+                Arguments.of(
                         "lost-outside",
 """
 {'createTopic':{'name':'orders','replicas':[[2,1,3],[2,3,1]]}}

@@ -160,6 +160,7 @@ final class Witness {
     /// The records of the leader from an offset on; none if it does not answer.
     List<LoggedRecord> records(String id, long from) {
         Event.PartitionChanged it = partition(id);
+        long end = replica(id, it.leader()).map(log -> log.logEndOffset()).orElse(0L);
         return logs
                 .computeIfAbsent(
                         id,
@@ -176,7 +177,8 @@ final class Witness {
                                                         .records())
                                         .orElse(List.of()))
                 .stream()
-                .filter(each -> each.offset() >= from)
+                // The cluster goes on, so the log may have grown since this moment.
+                .filter(each -> each.offset() >= from && each.offset() < end)
                 .toList();
     }
 

@@ -102,6 +102,7 @@ public final class CausesFold implements Copyable {
             case Event.LogStartMoved e -> replicas.startMoved(e);
             case Event.LogCompacted e -> replicas.compacted(e);
             case Event.RecordsLost e -> replicas.lost(e);
+            case Event.RecordsRestored e -> replicas.restored(e);
             case Event.QuotaChanged e -> metadata.pending(e);
             case Event.ClientThrottled e -> throttling.throttled(e);
             case Event.ReplicationThrottled e -> throttling.throttled(e);

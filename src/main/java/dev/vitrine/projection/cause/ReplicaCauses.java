@@ -161,4 +161,18 @@ final class ReplicaCauses implements Copyable {
                         : truncation);
         changes.effect(new ChangeEffect.RecordsLost());
     }
+
+    void restored(Event.RecordsRestored e) {
+        TopicPartition id = new TopicPartition(e.topic(), e.partition());
+        changes.add(
+                e.atMs(),
+                Kind.PARTITION,
+                new Subject.OfPartition(e.topic(), e.partition()),
+                Message.of(
+                        "%s lost {record|records} of %s in %s {1$is|are} back",
+                        e.count(), e.client(), id),
+                Reason.NONE,
+                changes.newest(new ChangeKey.LeaderElected(id)));
+        changes.effect(new ChangeEffect.RecordsRestored());
+    }
 }

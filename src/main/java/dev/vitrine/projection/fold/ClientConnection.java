@@ -9,11 +9,15 @@ import dev.vitrine.projection.snapshot.RequestApi;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /// An open connection from outside, and what its requests have told about its client.
 final class ClientConnection implements Copyable {
     static final int NO_REQUEST = -1;
+
+    /// Of the requests that wait for a client, this many are kept.
+    static final int UNCOUNTED_MAX = 100;
 
     /// In place of a principal.
     static final String LOGIN_FAILED = "?";
@@ -27,6 +31,9 @@ final class ClientConnection implements Copyable {
 
     /// Null while it may belong to several.
     @Nullable ClientInstance client;
+
+    /// The requests that came while it had no client.
+    final List<Event.RequestReceived> uncounted = new ArrayList<>();
 
     ClientRole role = ClientRole.UNKNOWN;
     int firstCorrelationId = NO_REQUEST;

@@ -132,7 +132,7 @@ public final class ClientNames implements Copyable {
         return connections.containsKey(new Wire(node, id));
     }
 
-    /// Whether it is not known yet whose connection it is. Its requests then count for no card.
+    /// Whether it is not known yet whose connection it is. Its requests count for a card later.
     public boolean isUndecided(int node, long id) {
         ClientConnection connection = connections.get(new Wire(node, id));
         return connection != null && connection.client == null;
@@ -207,6 +207,8 @@ public final class ClientNames implements Copyable {
             if (connection.isOfMember && !client.memberId.isEmpty()) {
                 remember(new Member(client.group, client.memberId), client);
             }
+        } else if (connection.uncounted.size() < ClientConnection.UNCOUNTED_MAX) {
+            connection.uncounted.add(event);
         }
     }
 
@@ -291,6 +293,7 @@ public final class ClientNames implements Copyable {
         if (cards.attach(connection, client.name, atMs)) {
             instances.putIfAbsent(client.name, client);
             client.add(connection);
+            cards.countEarlierRequests(connection, client.name);
         } else {
             connections.remove(connection.wire);
         }
@@ -312,6 +315,7 @@ public final class ClientNames implements Copyable {
         ClientInstance client = connection.client;
         if (client == null) {
             undecided.remove(connection);
+            cards.countEarlierRequests(connection, nameOf(connection));
             return;
         }
         client.remove(connection, atMs, hasBrokerEnded);

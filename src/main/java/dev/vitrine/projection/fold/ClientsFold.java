@@ -173,12 +173,13 @@ public final class ClientsFold implements Copyable {
         }
     }
 
-    public void recordsLost(Event.RecordsLost event) {
-        Client client = clients.get(event.client());
+    /// @param records negative if lost records are back
+    public void addLost(String producer, long records) {
+        Client client = clients.get(producer);
         if (client == null) {
             return;
         }
-        client.lost += event.lastOffset() - event.baseOffset() + 1;
+        client.lost = Math.max(0, client.lost + records);
         Produced totals = client.produced;
         if (totals != null) {
             client.produced =
@@ -223,6 +224,20 @@ public final class ClientsFold implements Copyable {
             client.outside.actsAs(connection.role, connection.group);
         }
         return true;
+    }
+
+    /// Counts for a client the requests that came before it was known whose connection it is.
+    void countEarlierRequests(ClientConnection connection, String name) {
+        Client client = clients.get(name);
+        if (client != null) {
+            connection.uncounted.forEach(request -> count(client, request));
+        }
+        connection.uncounted.clear();
+    }
+
+    private static void count(Client client, Event.RequestReceived request) {
+        client.requests.add(request.api());
+        client.requestBytes.add(request.api(), request.bytes());
     }
 
     /// Removes a client whose connections have all turned out to be another one's.
@@ -347,8 +362,7 @@ public final class ClientsFold implements Copyable {
             return;
         }
         client.gaveUp = false;
-        client.requests.add(event.api());
-        client.requestBytes.add(event.api(), event.bytes());
+        count(client, event);
         LinkFold link = client.link(event.node());
         link.lastApi = event.api();
         link.lastAtMs = event.atMs();

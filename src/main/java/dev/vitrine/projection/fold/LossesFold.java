@@ -74,6 +74,20 @@ final class LossesFold implements Copyable {
                                 more.atMs()));
     }
 
+    void restored(Event.RecordsRestored event) {
+        losses.computeIfPresent(
+                new Key(event.client(), new TopicPartition(event.topic(), event.partition())),
+                (_, loss) ->
+                        loss.records() <= event.count()
+                                ? null
+                                : new Loss(
+                                        loss.client(),
+                                        loss.id(),
+                                        loss.records() - event.count(),
+                                        loss.acks(),
+                                        loss.atMs()));
+    }
+
     /// After a start, a log may lack records that its broker had acknowledged.
     void opened(Event.ReplicaOpened event) {
         Deque<Run> runs =

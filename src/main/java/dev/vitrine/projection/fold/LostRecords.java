@@ -68,7 +68,7 @@ final class LostRecords implements Copyable {
             }
             for (Written each : without(without(found, ofLeader), lost)) {
                 all.add(each);
-                open = open.stream().flatMap(range -> minus(range, each.range()).stream()).toList();
+                open = minus(open, each.range());
             }
         }
         lost = List.copyOf(all.subList(Math.max(0, all.size() - KEPT_MAX), all.size()));
@@ -98,6 +98,22 @@ final class LostRecords implements Copyable {
                 .toList();
     }
 
+    /// Takes each offset of a range out of the first range that has it. Two leaders can each lose a
+    /// record at one offset, and only one of these can come back.
+    static List<Range> withoutOnce(List<Range> ranges, Range taken) {
+        List<Range> left = new ArrayList<>();
+        List<Range> open = List.of(taken);
+        for (Range range : ranges) {
+            List<Range> rest = List.of(range);
+            for (Range each : open) {
+                rest = minus(rest, each);
+            }
+            left.addAll(rest);
+            open = minus(open, range);
+        }
+        return List.copyOf(left);
+    }
+
     private static List<Written> without(List<Written> records, List<Written> others) {
         List<Written> left = records.stream().filter(each -> each.range().size() > 0).toList();
         for (Written other : others) {
@@ -113,6 +129,10 @@ final class LostRecords implements Copyable {
             left = next;
         }
         return List.copyOf(left);
+    }
+
+    private static List<Range> minus(List<Range> ranges, Range other) {
+        return ranges.stream().flatMap(range -> minus(range, other).stream()).toList();
     }
 
     private static List<Range> minus(Range range, Range other) {

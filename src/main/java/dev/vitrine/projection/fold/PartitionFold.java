@@ -250,6 +250,11 @@ final class PartitionFold implements Copyable {
         recordsLost();
     }
 
+    void recordsRestored(Range range) {
+        recordsLost();
+        lost = LostRecords.withoutOnce(lost, range);
+    }
+
     private void recordsLost() {
         if (lost.isEmpty()) {
             return;

@@ -390,6 +390,16 @@ public final class TopicsFold implements Copyable {
                         partition.id(), count(range.size()), event.client(), event.baseOffset()));
     }
 
+    public void recordsRestored(Event.RecordsRestored event) {
+        Topic topic = topics.get(event.topic());
+        if (topic != null) {
+            PartitionFold partition = topic.partition(event.partition());
+            partition.recordsRestored(new Range(event.baseOffset(), event.lastOffset() + 1));
+            recordsLost = Math.max(0, recordsLost - event.count());
+            touch(topic, partition);
+        }
+    }
+
     private static Message count(long records) {
         return Message.of("%s {record|records}", records);
     }

@@ -71,6 +71,7 @@ public final class UsageFold implements Copyable {
                                                     e.lastOffset() - e.baseOffset() + 1,
                                                     client.acks(),
                                                     e.atMs())));
+            case Event.RecordsRestored e -> losses.restored(e);
             case Event.TopicDeleted e
                     when topics.identity(e.topic())
                             .equals(TopicsFold.identity(e.topic(), e.topicId())) -> {

@@ -261,6 +261,7 @@ public record Headline(
                     case SEEN -> "%s {change|changes} of brokers, replicas or groups";
                     case REBALANCE -> "%s {rebalance|rebalances}";
                     case REFUSAL -> "%s {refusal|refusals}";
+                    case RESTORED -> "%s {return|returns} of lost records";
                     case LOSS -> "%s {loss|losses} of records";
                     case TRUNCATION, RETENTION, COMPACTION -> "%s {deletion|deletions} of records";
                 });

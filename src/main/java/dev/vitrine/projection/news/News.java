@@ -19,6 +19,7 @@ import java.util.Optional;
 public record News(Kind kind, Message text, List<ClusterChange> changes) {
     public enum Kind {
         LOSS(4),
+        RESTORED(4),
         UNCLEAN_LEADER(4),
         NO_LEADER(3),
         FAILOVER(3),

@@ -34,6 +34,13 @@ record PartitionNews(List<ClusterChange> all, ClusterChange change, TopicPartiti
                             Kind.LOSS,
                             Message.of(
                                     "%s lost records, because its leader does not have them", id));
+            case ChangeEffect.RecordsRestored() ->
+                    Draft.of(
+                            Kind.RESTORED,
+                            Message.of(
+                                    "Lost records of %s are back, because a broker that still had"
+                                            + " them became its leader",
+                                    id));
             case ChangeEffect.PartitionMoved moved -> moved(moved);
             case ChangeEffect.LogTruncated(int broker) ->
                     Draft.of(

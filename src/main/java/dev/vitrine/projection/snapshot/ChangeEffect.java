@@ -57,6 +57,9 @@ public sealed interface ChangeEffect {
     /// Records were lost that the cluster had acknowledged.
     record RecordsLost() implements ChangeEffect {}
 
+    /// Lost records are in the log of the leader again.
+    record RecordsRestored() implements ChangeEffect {}
+
     /// Two polls of a watched cluster differ.
     ///
     /// @param key changes of one poll with the same key get one sentence

@@ -31,7 +31,7 @@ public final class NewsLessons {
             case PREFERRED_LEADER -> "rolling-restart";
             case NO_LEADER, UNCLEAN_LEADER -> "unclean-election";
             case LOSS -> "acks-side-by-side";
-            case TRUNCATION -> "epochs";
+            case TRUNCATION, RESTORED -> "epochs";
             case IN_SYNC -> "high-watermark";
             case REFUSAL -> "too-few-replicas";
             case REBALANCE -> "four-cooks";

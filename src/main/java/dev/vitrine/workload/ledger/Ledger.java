@@ -7,6 +7,7 @@ import dev.vitrine.workload.ledger.RecordFate.State;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -123,8 +124,9 @@ public final class Ledger {
     public record AuditRange(long until, long from) {}
 
     /// @param lost newly lost records by offset; without those of acks=0, whose offset is unknown
+    /// @param restored the same for lost records that were found again
     /// @param undecided number of records that are neither found nor lost yet
-    public record Audited(List<RecordFate> lost, int undecided) {}
+    public record Audited(List<RecordFate> lost, List<RecordFate> restored, int undecided) {}
 
     // ---- what it is told -----------------------------------------------------------------------
 
@@ -327,6 +329,7 @@ public final class Ledger {
             AuditedPartition found,
             long leaderLogEnd) {
         List<RecordFate> newlyLost = new ArrayList<>();
+        List<RecordFate> restored = new ArrayList<>();
         int undecided = 0;
         synchronized (lock) {
             List<Verdict> verdicts = new ArrayList<>();
@@ -350,16 +353,17 @@ public final class Ledger {
                 boolean isOpen = copies == 0 && mayComeYet(fate, found, leaderLogEnd);
                 undecided += isOpen ? 1 : 0;
                 State state = isOpen ? fate.state() : decided(fate, copies, found, leaderLogEnd);
-                if (state == State.LOST && fate.state() != State.LOST && fate.offset() >= 0) {
-                    newlyLost.add(fate);
+                if ((state == State.LOST) != (fate.state() == State.LOST) && fate.offset() >= 0) {
+                    (state == State.LOST ? newlyLost : restored).add(fate);
                 }
                 rule(fate, state, copies, verdicts);
             }
             enter(verdicts);
             enter(new LedgerEntry.Counted(topic, partition));
         }
-        newlyLost.sort((a, b) -> Long.compare(a.offset(), b.offset()));
-        return new Audited(newlyLost, undecided);
+        newlyLost.sort(Comparator.comparingLong(RecordFate::offset));
+        restored.sort(Comparator.comparingLong(RecordFate::offset));
+        return new Audited(newlyLost, restored, undecided);
     }
 
     /// Only differences are stored. Most records are found exactly once, which

@@ -219,6 +219,9 @@ final class ClientsTest extends EventsByHand {
         emit(new Event.RecordsLost(Event.OUTSIDE, now, "checkout", "orders", 0, 17, 17));
 
         assertThat(client("checkout").produced()).isEqualTo(new Snapshot.Produced(20, 20, 0, 0, 6));
+
+        emit(new Event.RecordsRestored(Event.OUTSIDE, now, "checkout", "orders", 0, 10, 14));
+        assertThat(client("checkout").produced().lost()).isOne();
     }
 
     @Test
@@ -394,7 +397,8 @@ final class ClientsTest extends EventsByHand {
                             Map.of("acks", acks)));
         }
 
-        assertThat(client("acks-0").topic()).isEqualTo("orders, clicks");
+        assertThat(client("acks-0").topics()).containsExactly("orders", "clicks");
+        assertThat(client("acks-0").topic()).as("its own topic").isEqualTo("orders");
         assertThat(client("acks-0").asksForNoAnswer()).isTrue();
         assertThat(client("acks-1").asksForNoAnswer()).isFalse();
     }

@@ -119,7 +119,7 @@ final class LedgerTest {
         assertThat(ledger.produced("app").lost()).isZero();
         assertThat(report().standings())
                 .isEqualTo(Map.of(RecordStatus.UNCONFIRMED, 1L, RecordStatus.COMMITTED, 2L));
-        assertThat(audit(all(2), 2)).isEqualTo(new Ledger.Audited(List.of(), 0));
+        assertThat(audit(all(2), 2)).isEqualTo(new Ledger.Audited(List.of(), List.of(), 0));
         assertThat(ledger.produced("app").lost()).isEqualTo(1);
         assertThat(report().standings()).containsEntry(RecordStatus.NEVER_CONFIRMED, 1L);
         assertThat(report().unconfirmed()).isEqualTo(3);
