@@ -234,11 +234,15 @@ public final class GridFrame {
                                 .filter(id -> chosen != ZoomLevel.MATRIX && all.contains(id))
                                 .limit(1)
                                 .toList();
-        boolean isSpread = brokerWidth() < NAMED_FROM && !scene.snapshot().isWatched();
+        // A log gains no room for names when it spreads over a single broker.
+        boolean lacksNames =
+                scene.snapshot().isWatched()
+                        || (brokerWidth() < NAMED_FROM && brokerColumns() == 1);
+        boolean isSpread = brokerWidth() < NAMED_FROM && !lacksNames;
         List<LargeRow> heights = LargeRow.sizes(scene, isSpread, brokerWidth() >= SHARED_WIDE);
         hasSquares =
                 chosen == ZoomLevel.LANES
-                        || scene.snapshot().isWatched()
+                        || lacksNames
                         || (chosen == null
                                 && isSpread
                                 && needed.isEmpty()
