@@ -266,8 +266,10 @@ final class ClientDetailClaims {
                 "client",
                 "acks(?:: |=)@",
                 (it, truth) ->
-                        truth.history.has("did startProducer name " + it.client() + " .*acks 1.*")
-                                == it.word(1).equals("1"));
+                        truth.of(it.client())
+                                .lastProducerPlan(it.client())
+                                .acks()
+                                .equals(it.word(1)));
         claims.add(
                 "client",
                 "writes in transactions|transactional.id(?:: |=).*",

@@ -284,14 +284,19 @@ final class ClusterDetailClaims {
                                 && (it.word(3) != null)
                                         == (truth.partition(it.partition()).isr().size()
                                                 < it.number(1))
-                                && it.word(1)
-                                        .equals(
-                                                Objects.toString(
-                                                        truth.history.setting(
-                                                                truth.partition(it.partition())
-                                                                        .topic(),
-                                                                "min.insync.replicas"),
-                                                        it.word(1))));
+                                // Kafka never asks for more replicas than there are.
+                                && it.number(1)
+                                        == Math.min(
+                                                it.number(2),
+                                                Long.parseLong(
+                                                        Objects.toString(
+                                                                truth.history.setting(
+                                                                        truth.partition(
+                                                                                        it
+                                                                                                .partition())
+                                                                                .topic(),
+                                                                        "min.insync.replicas"),
+                                                                it.word(1)))));
         claims.add(
                 "inspector OfPartition",
                 "Lost: #;.*",

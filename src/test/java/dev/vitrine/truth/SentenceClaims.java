@@ -42,7 +42,9 @@ final class SentenceClaims {
         claims.add(
                 "sentence",
                 "The controller was asked to elect a leader for @",
-                (it, truth) -> truth.history.has("did elect partition " + it.word(1)));
+                (it, truth) ->
+                        truth.history.has(
+                                "did elect partition " + it.word(1) + "( unclean true)?"));
         claims.add(
                 "sentence",
                 "The offsets of the group @ were reset",

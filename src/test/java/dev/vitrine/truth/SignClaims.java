@@ -419,7 +419,11 @@ final class SignClaims {
 
         claims.add(
                 "sign NOTE",
-                "has (?:read|done) #",
+                "has read #",
+                (it, truth) -> Math.abs(truth.consumed(it.client()).records() - it.number(1)) <= 2);
+        claims.add(
+                "sign NOTE",
+                "has done #",
                 (it, truth) ->
                         Math.abs(
                                         truth.consumed(it.client()).records()
