@@ -23,7 +23,7 @@ final class ClientDetailClaims {
                 (it, truth) -> near(truth.produced(it.client()).sent(), it.number(1)));
         claims.add(
                 "client",
-                "(?:Acknowledged:|has written) #",
+                "(?:Acknowledged:|Unconfirmed:|has written) #",
                 (it, truth) -> SignClaims.hasWritten(it.client(), it.number(1), truth));
         claims.add(
                 "client",

@@ -29,7 +29,7 @@ final class SentenceClaims {
         claims.add(
                 "sentence",
                 "@ was asked to send",
-                (it, truth) -> truth.history.has("did send producer " + it.word(1) + " .*"));
+                (it, truth) -> truth.history.has("did send producer " + it.word(1) + "( .*)?"));
         claims.add(
                 "sentence",
                 "@ was asked to (begin|commit|abort) .*",

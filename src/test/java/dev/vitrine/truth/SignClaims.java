@@ -123,7 +123,7 @@ final class SignClaims {
                 (it, truth) -> truth.partition(it.partition()).leader() < 0);
         claims.add(
                 "sign TOOK_OVER",
-                "(?:just )?took over",
+                "(?:just )?took over|new",
                 (it, truth) ->
                         truth.partition(it.partition()).leader() == it.node()
                                 && truth.history.has(it.node() + " took " + it.partition() + ".*"));
