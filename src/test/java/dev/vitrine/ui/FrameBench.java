@@ -13,7 +13,6 @@ import dev.vitrine.ui.run.Session;
 import javafx.animation.AnimationTimer;
 import javafx.application.Platform;
 import javafx.scene.control.Button;
-import javafx.scene.control.MenuButton;
 import javafx.stage.Stage;
 
 import java.lang.management.ManagementFactory;
@@ -191,12 +190,7 @@ final class FrameBench {
         one.start(new Forms.Producer("checkout", "orders", "all", 10, "", 100));
         one.start(new Forms.Consumer("billing-1", "billing", "orders"));
         Fx.on(() -> {
-            ((MenuButton) window.scene().lookup("#time-run"))
-                    .getItems().stream()
-                            .filter(each -> "time-sides".equals(each.getId()))
-                            .findFirst()
-                            .orElseThrow()
-                            .fire();
+            Menus.item(window.scene(), "time-sides").fire();
             return true;
         });
         Await.until("the form", () -> window.scene().lookup("#sides-form-submit") != null);
