@@ -168,6 +168,11 @@ final class AuditSchedule {
         watched.keySet().forEach(id -> due.put(id, new Due(nowNanos, 0)));
     }
 
+    /// Whether an audit is due now or later.
+    boolean hasDue() {
+        return !due.isEmpty();
+    }
+
     /// The first audit that is due.
     @Nullable Task next(long nowNanos) {
         if (isStill) {

@@ -82,7 +82,10 @@ public final class Auditor implements AutoCloseable {
             if (!closed) {
                 schedule.observe(snapshot, nanos.getAsLong())
                         .forEach(partition -> observeEnds(partition, snapshot));
-                lock.notifyAll();
+                // The window calls in each frame, and waking a thread costs it time.
+                if (!tails.isEmpty() || schedule.hasDue()) {
+                    lock.notifyAll();
+                }
             }
         }
     }

@@ -46,6 +46,17 @@ public sealed interface Shape {
         public Box bounds() {
             return box.inset(-edgeWidth - 1);
         }
+
+        /// The edge lies inside the box.
+        @Override
+        public List<Box> areas() {
+            return List.of(box);
+        }
+
+        @Override
+        public boolean reaches(Box area) {
+            return box.overlaps(area);
+        }
     }
 
     /// A line of text. The box surrounds its letters.
@@ -136,6 +147,18 @@ public sealed interface Shape {
             double top = Collections.min(ys);
             double bottom = Collections.max(ys);
             return Box.around(left, top, right, bottom, width + 1);
+        }
+
+        /// Most of the box around a path with corners is empty.
+        @Override
+        public boolean reaches(Box area) {
+            for (int i = 1; i < xs.size(); i++) {
+                if (Box.around(xs.get(i - 1), ys.get(i - 1), xs.get(i), ys.get(i), width + 1)
+                        .overlaps(area)) {
+                    return true;
+                }
+            }
+            return false;
         }
     }
 

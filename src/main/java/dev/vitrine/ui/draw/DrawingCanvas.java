@@ -24,9 +24,9 @@ final class DrawingCanvas {
     private static final int PARTS_MAX = 4_000;
 
     /// In pixels of the canvas.
-    private static final int TILE_WIDTH = 256;
+    private static final int TILE_WIDTH = 192;
 
-    private static final int TILE_HEIGHT = 192;
+    private static final int TILE_HEIGHT = 96;
 
     /// Tiles overlap. Otherwise a seam would show where an edge lies between pixels of the screen.
     private static final int OVERLAP = 4;

@@ -80,11 +80,18 @@ final class Painter {
         Box box = plate.box();
         double arc = plate.radius() * 2;
         Tint fill = plate.fill();
-        if (box.inset(plate.radius() + plate.edgeWidth()).contains(area)) {
+        Box inner = box.inset(plate.radius() + plate.edgeWidth());
+        if (inner.contains(area)) {
             if (fill != null) {
                 g.setFill(Theme.fx(palette.color(fill)));
                 g.fillRect(area.x(), area.y(), area.width(), area.height());
             }
+            return;
+        }
+        if (plate.dash() == Shape.Dash.SOLID
+                && inner.y() <= area.y()
+                && area.bottom() <= inner.bottom()) {
+            betweenCorners(plate);
             return;
         }
         if (fill != null) {
@@ -102,6 +109,23 @@ final class Painter {
                     box.height() - 2 * half,
                     arc - half,
                     arc - half);
+        }
+    }
+
+    /// Plain rectangles are much faster than rounded ones in the software renderer.
+    private void betweenCorners(Shape.Plate plate) {
+        Box box = plate.box();
+        Tint fill = plate.fill();
+        if (fill != null) {
+            g.setFill(Theme.fx(palette.color(fill)));
+            g.fillRect(box.x(), box.y(), box.width(), box.height());
+        }
+        Tint edge = plate.edge();
+        if (edge != null) {
+            double width = plate.edgeWidth();
+            g.setFill(Theme.fx(palette.color(edge)));
+            g.fillRect(box.x(), box.y(), width, box.height());
+            g.fillRect(box.right() - width, box.y(), width, box.height());
         }
     }
 

@@ -92,8 +92,16 @@ public final class GridFrame {
     private final @Nullable ZoomLevel chosen;
     private final RowSizes sizes;
     private final int columnsMax;
+
+    /// The columns for groups that are there even before their groups.
+    private final int columnsKept;
+
     private final List<NodeView> brokers;
     private final double labelWidth;
+
+    /// Between the columns of brokers, and around their racks.
+    private final double brokerGaps;
+
     private final Map<Integer, Box> columns = new LinkedHashMap<>();
     private final List<TopicPlace> topics = new ArrayList<>();
     private final Map<TopicPartition, GridRow> rows = new LinkedHashMap<>();
@@ -127,8 +135,11 @@ public final class GridFrame {
                         .sorted(Comparator.comparingInt(node -> racks.indexOf(rack(node))))
                         .toList();
         this.labelWidth = labelWidth(measure);
+        this.brokerGaps =
+                (brokerColumns() - 1 + (hasRacks() ? racks.stream().distinct().count() : 0)) * GAP;
         double spare = area.width() - labelWidth - brokerColumns() * (BROKER_GOOD + GAP);
         this.columnsMax = Math.clamp((long) (spare / (GROUP_MIN + GAP)), 1, GROUP_COLUMNS_MAX);
+        this.columnsKept = Math.min(columnsMax, model.readersAhead());
         this.spans = spans(model.topics());
         this.sizes = sizes();
         scroll(first, wanted);
@@ -136,11 +147,7 @@ public final class GridFrame {
     }
 
     private GroupSpans spans(List<TopicView> inView) {
-        return GroupSpans.of(
-                model,
-                columnsMax,
-                model.readers().size() > Math.min(columnsMax, model.readersAhead()),
-                inView);
+        return GroupSpans.of(model, columnsMax, model.readers().size() > columnsKept, inView);
     }
 
     // ---- widths --------------------------------------------------------------------------------
@@ -182,9 +189,7 @@ public final class GridFrame {
     }
 
     private int groupColumns() {
-        return isCompact()
-                ? 0
-                : Math.max(spans.columns(), Math.min(columnsMax, model.readersAhead()));
+        return isCompact() ? 0 : Math.max(spans.columns(), columnsKept);
     }
 
     private double groupWidth() {
@@ -211,9 +216,8 @@ public final class GridFrame {
     }
 
     private double brokerWidth() {
-        long racks = brokers.stream().map(this::rack).distinct().count();
-        double gaps = (brokerColumns() - 1 + (hasRacks() ? racks : 0)) * GAP;
-        return Math.floor((area.width() - labelWidth - groupsWidth() - gaps) / brokerColumns());
+        return Math.floor(
+                (area.width() - labelWidth - groupsWidth() - brokerGaps) / brokerColumns());
     }
 
     // ---- heights -------------------------------------------------------------------------------
