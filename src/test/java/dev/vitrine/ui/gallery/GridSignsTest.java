@@ -398,7 +398,15 @@ class GridSignsTest extends GridLesson {
     }
 
     @Test
-    void aWatchedRebalanceHasUnknownOwners() {
+    void deletedRecordsExplainALagAboveTheWaitingRecords() {
+        width = 1_342;
+        script.emit(new Event.LogStartMoved(3, script.nowMs(), "orders", 2, 7));
+
+        assertThat(element("lag-orders-2-kitchen").text()).isEqualTo("lag 4");
+        assertThat(element("lag-kitchen-orders-2@3").text()).isEqualTo("3 waiting (+ 1 deleted)");
+    }
+
+    private void watchRebalance() {
         script.emit(
                 new Event.ClusterObserved(
                         Event.OUTSIDE,
@@ -421,6 +429,25 @@ class GridSignsTest extends GridLesson {
                 1,
                 "range",
                 List.of(ClusterScript.member("ann", "orders")));
+    }
+
+    @Test
+    void aWatchedGroupHasALagAndNoWaitingRecords() {
+        watchRebalance();
+
+        assertThat(element("lag-kitchen-orders-1@2").text()).isEqualTo("lag 2");
+    }
+
+    @Test
+    void aWatchedBrokerHasNoUptime() {
+        watchRebalance();
+
+        assertThat(element("broker-1").tip()).startsWith("Broker 1, running, ");
+    }
+
+    @Test
+    void aWatchedRebalanceHasUnknownOwners() {
+        watchRebalance();
 
         assertThat(draw().labels())
                 .extracting(Shape.Label::text)

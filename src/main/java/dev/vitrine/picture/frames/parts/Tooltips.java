@@ -33,7 +33,9 @@ public final class Tooltips {
         StringBuilder tip =
                 new StringBuilder(say(node.broker() ? "Broker %d" : "Controller %d", node.id()));
         String time = NumberFormats.duration(scene.nowMs() - node.sinceMs());
-        tip.append(", ").append(say("%s for %s", state(node), time));
+        // Kafka does not tell an observer when a broker started.
+        boolean isTimeKnown = !snapshot.isWatched() || !node.isUp();
+        tip.append(", ").append(isTimeKnown ? say("%s for %s", state(node), time) : state(node));
         if (node.state() == NodeState.PAUSED) {
             tip.append(": " + say("its connections stay open, but it answers nothing"));
         }

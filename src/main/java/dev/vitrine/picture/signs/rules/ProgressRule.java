@@ -305,10 +305,10 @@ public record ProgressRule(StageScene scene, LogRow row, ReadCells readings) {
                 say(isNamed(Sign.COMMIT_RULE) ? "%s not done" : "%s waiting", count(from, to));
         boolean isLag =
                 from == progress().committed()
-                        && progress().hasOwner()
                         && (scene.snapshot().isWatched()
-                                || progress().clients().stream()
-                                        .anyMatch(each -> each.isHere() && !each.inApp()));
+                                || (progress().hasOwner()
+                                        && progress().clients().stream()
+                                                .anyMatch(each -> each.isHere() && !each.inApp())));
         if (isLag) {
             // A broker does not see what a program from outside has processed.
             text = say("lag %s", grouped(to - from));
