@@ -4,6 +4,7 @@ import dev.vitrine.broker.NodeConfig;
 import dev.vitrine.config.Secrets;
 import dev.vitrine.env.Environment;
 import dev.vitrine.env.Host;
+import dev.vitrine.env.MetadataLostException;
 import dev.vitrine.env.Node;
 import dev.vitrine.env.StorageException;
 import dev.vitrine.event.Event;
@@ -409,6 +410,9 @@ final class LiveNode {
             if (e instanceof StorageException) {
                 LOG.error("Node {} failed: {}", config.nodeId(), e.getMessage());
                 ending = Event.Ending.DISK_FAILED;
+            } else if (e instanceof MetadataLostException) {
+                LOG.error("Node {} failed: {}", config.nodeId(), e.getMessage());
+                ending = Event.Ending.FAILED;
             } else {
                 Failures.report(e);
                 ending = Event.Ending.FAILED;

@@ -1,6 +1,6 @@
 package dev.vitrine.quorum;
 
-import dev.vitrine.env.Invariant;
+import dev.vitrine.env.MetadataLostException;
 import dev.vitrine.log.AppendOrigin;
 import dev.vitrine.log.EpochEnd;
 import dev.vitrine.log.InvalidRecordsException;
@@ -113,8 +113,9 @@ final class MetadataLog {
     void truncateToAgreeWith(QuorumResponse.Diverging leaders, long committed) {
         // Beyond either end the epochs of the records differ.
         long to = Math.min(endOf(leaders.epoch()).endOffset(), leaders.endOffset());
-        Invariant.check(
-                to >= committed, "committed metadata is never cut off", to, committed, leaders);
+        if (to < committed) {
+            throw new MetadataLostException(to);
+        }
         if (to < endOffset()) {
             log.truncateTo(to);
         }

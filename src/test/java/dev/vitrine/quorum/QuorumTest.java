@@ -3,10 +3,13 @@ package dev.vitrine.quorum;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.vitrine.env.MetadataLostException;
 import dev.vitrine.env.StorageException;
 import dev.vitrine.event.Event;
 import dev.vitrine.event.Event.QuorumRole;
 import dev.vitrine.event.Reason;
+import dev.vitrine.log.LogConfig;
+import dev.vitrine.log.PartitionLog;
 
 import org.apache.kafka.common.record.internal.MutableRecordBatch;
 import org.junit.jupiter.api.Test;
@@ -15,6 +18,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 
 final class QuorumTest {
     /// Longer than any election with the timeouts of [QuorumWorld]: fetch 200 ms, election 100-200
@@ -426,6 +430,28 @@ final class QuorumTest {
         leader.quorum.onRequest(new QuorumRequest.Fetch(1, 9, 2, 1, 1, 50), answers::add);
         leader.turn();
         assertThat(answers).hasSize(2);
+    }
+
+    @Test
+    void committedMetadataIsNeverTruncated() {
+        QuorumWorld world = new QuorumWorld(16, 1, 0).startAll();
+        QuorumWorld.Machine machine = world.machines.get(1);
+        machine.append("a", 2);
+        machine.crash(false);
+        MetadataLog log =
+                new MetadataLog(
+                        PartitionLog.open(
+                                machine.storage,
+                                "__cluster_metadata-0",
+                                LogConfig.DEFAULT,
+                                PartitionLog.Known.NOTHING,
+                                () -> world.nowMs,
+                                new Random(1)));
+
+        assertThatThrownBy(() -> log.truncateToAgreeWith(new QuorumResponse.Diverging(1, 1), 3))
+                .isInstanceOf(MetadataLostException.class)
+                .hasMessage("the active controller lacks committed metadata from offset 1 on");
+        assertThat(log.endOffset()).isEqualTo(3);
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.vitrine.quorum;
 import dev.vitrine.config.Settings;
 import dev.vitrine.env.Environment;
 import dev.vitrine.env.Invariant;
+import dev.vitrine.env.MetadataLostException;
 import dev.vitrine.env.Storage;
 import dev.vitrine.event.Event;
 import dev.vitrine.event.Event.QuorumRole;
@@ -353,7 +354,7 @@ final class QuorumWorld {
         }
         try {
             step.action.run();
-        } catch (Invariant.Violation e) {
+        } catch (Invariant.Violation | MetadataLostException e) {
             throw new Broken("the engine's own invariants hold", e.getMessage());
         }
         checkAll();

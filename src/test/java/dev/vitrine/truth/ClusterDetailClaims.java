@@ -225,6 +225,12 @@ final class ClusterDetailClaims {
                                 == it.number(2));
         claims.add(
                 "tooltip BROKER",
+                "the active controller lacks committed metadata .*",
+                (it, truth) ->
+                        truth.is(it.node(), NodeStatus.State.DOWN)
+                                && truth.history.has("did wipe .*"));
+        claims.add(
+                "tooltip BROKER",
                 "cannot .*",
                 (it, truth) -> truth.is(it.node(), NodeStatus.State.DOWN));
     }
