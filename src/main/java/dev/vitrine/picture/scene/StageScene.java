@@ -120,7 +120,7 @@ public final class StageScene {
             }
             Map<Integer, List<PartitionView>> kind = topic.internal() ? internal : rows;
             for (PartitionView partition : topic.partitions()) {
-                for (int node : homesOf(partition)) {
+                for (int node : topic.internal() ? partition.replicas() : homesOf(partition)) {
                     List<PartitionView> here = kind.get(node);
                     if (here != null) {
                         here.add(partition);
