@@ -4,6 +4,7 @@ import dev.vitrine.live.NodeStatus;
 import dev.vitrine.projection.snapshot.Subject;
 
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// When each line of the inspector and of a tooltip is true, for clients and groups.
 final class ClientDetailClaims {
@@ -251,6 +252,18 @@ final class ClientDetailClaims {
                                                                 + it.word(1)
                                                                 + ".*"))
                                 || truth.history.has("did .*group " + it.group() + " .*"));
+        claims.add(
+                "client",
+                "(?:Topic:|Reads from:) (\\w+(?:, \\w+)+)",
+                (it, truth) ->
+                        Stream.of(it.word(1).split(", "))
+                                .allMatch(topic ->
+                                        truth.history.has(
+                                                "did startConsumer name "
+                                                        + it.client()
+                                                        + " .*"
+                                                        + topic
+                                                        + ".*")));
         claims.add(
                 "client",
                 "lag (\\d+|–).*",

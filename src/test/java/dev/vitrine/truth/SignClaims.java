@@ -475,10 +475,13 @@ final class SignClaims {
                                         || truth.log(
                                                 it.partition(),
                                                 log ->
-                                                        log.highWatermark()
-                                                                        - truth.committed(
-                                                                                it.group(),
-                                                                                it.partition())
+                                                        Math.max(
+                                                                        0,
+                                                                        log.highWatermark()
+                                                                                - truth.committed(
+                                                                                        it.group(),
+                                                                                        it
+                                                                                                .partition()))
                                                                 == it.number(1))
                                 : truth.hasLag(it.group(), it.number(1)));
         claims.add(
