@@ -11,6 +11,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InterruptException;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
@@ -20,6 +21,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -78,9 +80,8 @@ final class Audit implements AutoCloseable {
     }
 
     private Optional<AuditedPartition> read(TopicPartition id, long oldest) {
-        List<TopicPartition> only = List.of(id);
-        Long start = kafka.beginningOffsets(only, ANSWER_MAX).get(id);
-        Long end = kafka.endOffsets(only, ANSWER_MAX).get(id);
+        Long start = kafka.beginningOffsets(List.of(id), ANSWER_MAX).get(id);
+        Long end = start == null ? null : end(kafka, id, start);
         if (start == null || end == null) {
             return Optional.empty();
         }
@@ -106,6 +107,27 @@ final class Audit implements AutoCloseable {
         }
         return Optional.of(
                 new AuditedPartition(start, from, found.copies, found.occupied, end, aborted));
+    }
+
+    /// The offset up to which a consumer can read. A new leader refuses to say it until its high
+    /// watermark has reached its epoch (KIP-207). Below `min.insync.replicas` that never happens,
+    /// but the answer to a fetch has the offset too.
+    ///
+    /// @param inLog an offset that the consumer may fetch
+    /// @return null when the leader did not answer in time
+    private static @Nullable Long end(
+            KafkaConsumer<byte[], byte[]> reader, TopicPartition id, long inLog) {
+        try {
+            return reader.endOffsets(List.of(id), ANSWER_MAX).get(id);
+        } catch (TimeoutException e) {
+            // The consumer must forget the end that an earlier leader told it.
+            reader.unsubscribe();
+            reader.assign(List.of(id));
+            reader.seek(id, inLog);
+            reader.poll(ANSWER_MAX);
+            OptionalLong lag = reader.currentLag(id);
+            return lag.isEmpty() ? null : reader.position(id, ANSWER_MAX) + lag.getAsLong();
+        }
     }
 
     /// The records in a part of the log, aborted ones too.
@@ -156,7 +178,7 @@ final class Audit implements AutoCloseable {
             reader = new KafkaConsumer<>(isolated);
             committed = reader;
         }
-        Long end = reader.endOffsets(List.of(id), ANSWER_MAX).get(id);
+        Long end = end(reader, id, from);
         if (end == null) {
             return null;
         }

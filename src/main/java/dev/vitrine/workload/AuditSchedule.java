@@ -13,8 +13,10 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /// Decides when a partition is audited: after a leader change, a truncation or an aborted
@@ -26,6 +28,9 @@ import java.util.TreeMap;
 ///              ▲        │ undecided, or unreadable
 ///              └────────┘ at most TRIES_MAX times
 /// ```
+///
+/// After the last attempt, a change of the ISR makes a partition due again: its high watermark may
+/// move then.
 ///
 /// While the cluster's time is paused, nothing is audited. While it is slow, failed attempts do not
 /// count.
@@ -47,6 +52,12 @@ final class AuditSchedule {
     private final Ledger ledger;
     private final Map<TopicPartition, Watched> watched = new TreeMap<>();
     private final Map<TopicPartition, Due> due = new HashMap<>();
+
+    /// The latest ISR of each watched partition.
+    private final Map<TopicPartition, List<Integer>> isrs = new HashMap<>();
+
+    /// The partitions whose last attempt had no result.
+    private final Set<TopicPartition> givenUp = new HashSet<>();
 
     /// The ids of the watched topics, by name.
     private Map<String, String> topicIds = Map.of();
@@ -116,7 +127,9 @@ final class AuditSchedule {
         ledger.deleted(topic);
         if (!topicIds.containsKey(topic)) {
             watched.keySet().removeIf(id -> id.topic().equals(topic));
-            due.keySet().removeIf(id -> id.topic().equals(topic));
+            due.keySet().retainAll(watched.keySet());
+            isrs.keySet().retainAll(watched.keySet());
+            givenUp.retainAll(watched.keySet());
         }
     }
 
@@ -130,7 +143,9 @@ final class AuditSchedule {
                         cuts(partition),
                         Math.max(before == null ? -1 : before.abortedTo, abortedTo(partition)));
         watched.put(partition.id(), seen);
-        if (before != null && !before.equals(seen)) {
+        boolean hasNewIsr = !partition.isr().equals(isrs.put(partition.id(), partition.isr()));
+        if ((before != null && !before.equals(seen))
+                || (hasNewIsr && givenUp.contains(partition.id()))) {
             due.put(partition.id(), new Due(nowNanos + SETTLE_NANOS, 0));
         }
         ReplicaView leader = partition.log(partition.leader());
@@ -206,8 +221,12 @@ final class AuditSchedule {
             return;
         }
         int tries = task.due().tries() + (isSlow ? 0 : 1);
-        if (result == Workload.AuditResult.DECIDED || tries >= TRIES_MAX) {
+        if (result == Workload.AuditResult.DECIDED) {
             due.remove(id);
+            givenUp.remove(id);
+        } else if (tries >= TRIES_MAX) {
+            due.remove(id);
+            givenUp.add(id);
         } else {
             due.put(id, new Due(nowNanos + AGAIN_NANOS, tries));
         }

@@ -8,7 +8,13 @@ import java.util.stream.Stream;
 final class Situations {
     private Situations() {}
 
-    static Stream<Arguments> all() {
+    /// `-Dsituations=lost.*` chooses some by their names.
+    static Stream<Arguments> chosen() {
+        String names = System.getProperty("situations", ".*");
+        return all().filter(each -> each.get()[0].toString().matches(names));
+    }
+
+    private static Stream<Arguments> all() {
         return Stream.of(
                 Arguments.of(
                         "transaction",
@@ -59,10 +65,26 @@ cut 3 any
 cut 2 1
 cut 2 3
 ? shop still writes to broker 2.*acks=1.*
-                        ! ends at .*
-                        ! [2-9][0-9] lost, unnoticed
+! ends at .*
+! ([2-9][0-9]|[0-9]{3}) lost, unnoticed
 heal
 ? shop lost .*acks=1.*
+"""),
+                // The new leader does not answer a question for its end offset (KIP-207).
+                Arguments.of(
+                        "lost-below-min-isr",
+"""
+{'createTopic':{'name':'orders','replicas':[[2,1,3]],'settings':{'min.insync.replicas':'3'}}}
+{'startProducer':{'name':'shop','topic':'orders','acks':'1','recordsPerSecond':3}}
+? .*
+hold FETCH 3->2
+? orders-0 has 2 in-sync replicas, and needs 3.*
+cut 2 1
+cut 2 3
+! shop still writes to broker 2.*
+{'pauseClient':'shop'}
+kill 2
+! [0-9]+ lost, unnoticed
 """),
                 Arguments.of(
                         "restored",

@@ -56,6 +56,9 @@ final class TruthTest {
     /// After this time without faults and clients, no problem is left.
     private static final long QUIET_MS_MAX = 90_000;
 
+    /// Audits for lost records take real time, however fast the cluster's time runs.
+    private static final Duration REAL_WAIT_MAX = Duration.ofSeconds(60);
+
     private static final Claims CLAIMS = new Claims();
     private static final Set<String> MET = new TreeSet<>();
 
@@ -108,7 +111,7 @@ final class TruthTest {
     /// A line of a script is an action, `? FORM` or `! FORM`. The sentence below the stage must
     /// take the form after `?`, and any statement the one after `!`.
     @ParameterizedTest
-    @MethodSource("dev.vitrine.truth.Situations#all")
+    @MethodSource("dev.vitrine.truth.Situations#chosen")
     @Tag("slow")
     void knownSituationsAreExplained(String name, String script) throws IOException {
         try (FreePlay play = new FreePlay()) {
@@ -129,6 +132,7 @@ final class TruthTest {
                     do {
                         watch(play, 0);
                     } while (!effect.isDone());
+                    assertThat(effect).as("%s", play.log).isCompletedWithValue(true);
                 }
             }
             watch(play, FALSE_LOOKS * LOOK_MS);
@@ -155,13 +159,14 @@ final class TruthTest {
 
     private void await(FreePlay play, String form, BooleanSupplier isSaid) {
         Moment now;
+        long endNanos = System.nanoTime() + REAL_WAIT_MAX.toNanos();
         long endMs = play.nowMs() + QUIET_MS_MAX;
         do {
             now = watch(play, 0);
             if (isSaid.getAsBoolean()) {
                 return;
             }
-        } while (play.nowMs() < endMs);
+        } while (play.nowMs() < endMs || System.nanoTime() - endNanos < 0);
         object(form, "never said: " + form + "; but: " + screen.sentence(), now.truth());
     }
 

@@ -210,6 +210,28 @@ final class AuditorTest {
         assertThat(schedule.idleNanos(now)).isEqualTo(AuditSchedule.WAIT_NANOS);
     }
 
+    /// A student may restart a broker long after the last attempt.
+    @Test
+    void whatWasGivenUpIsTriedAgainWhenTheIsrChanges() {
+        look();
+        emit(new Event.PartitionChanged(1, 2_000, "orders", 0, List.of(1, 2), List.of(2), 2, 1, 1));
+        look();
+        for (int i = 0; i < AuditSchedule.TRIES_MAX; i++) {
+            now += AuditSchedule.AGAIN_NANOS;
+            schedule.audited(due(), AuditResult.UNDECIDED, now);
+        }
+        look();
+        assertThat(schedule.hasDue()).isFalse();
+
+        emit(
+                new Event.PartitionChanged(
+                        1, 3_000, "orders", 0, List.of(1, 2), List.of(2, 1), 2, 1, 2));
+        look();
+        now += AuditSchedule.SETTLE_NANOS;
+
+        assertThat(due().id()).isEqualTo(ORDERS_0);
+    }
+
     @Test
     void howeverLongTimeStandsStillWhatIsDueStaysDue() {
         look();
