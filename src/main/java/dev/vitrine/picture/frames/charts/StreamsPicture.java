@@ -98,7 +98,7 @@ public final class StreamsPicture {
                                 program.topic(),
                                 CountingTopology.repartitionTopic(program.application()),
                                 CountingTopology.changelog(program.application())));
-        this.topics = new StreamsTopic(drawing, input, scene, contents);
+        this.topics = new StreamsTopic(drawing, input, this.scene, contents);
         this.program = program;
         this.client = scene.snapshot().client(program.name());
         this.subject = new Subject.OfClient(program.name());

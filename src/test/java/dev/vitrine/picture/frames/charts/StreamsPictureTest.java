@@ -7,9 +7,11 @@ import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
+import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.picture.StageLayout;
 import dev.vitrine.picture.Stages;
 import dev.vitrine.picture.scene.StageOptions;
+import dev.vitrine.picture.scene.StepNeeds;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.Ink;
 import dev.vitrine.picture.shapes.Shape;
@@ -68,6 +70,11 @@ class StreamsPictureTest {
 
     private static Drawing draw(Snapshot now, Set<Term> terms) {
         StageLayout stage = Fx.on(StageLayout::new);
+        stage.setNeeds(
+                StepNeeds.ofStep(
+                        new LessonLibrary(Path.of("scenarios"), "en")
+                                .read(Path.of("scenarios", "streams-count.json")),
+                        "1.6"));
         stage.setOptions(options(Sign.REPARTITION_TOPIC, terms));
         Exhibit exhibit = new Exhibit(() -> stage, "", "", now, now.atMs(), null, WIDTH, HEIGHT);
         return Stages.draw(stage, exhibit, WIDTH, HEIGHT, null);
