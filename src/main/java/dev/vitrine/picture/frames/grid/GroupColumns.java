@@ -42,7 +42,7 @@ final class GroupColumns {
     private static final double STEP = 9;
 
     private static final double WASH = 0.05;
-    private static final double SPARE_WIDTH_MIN = 64;
+    private static final double SPARE_WIDTH_MIN = 62;
 
     /// What a thin row keeps free for its lag.
     private static final double LAG_WIDTH = 44;
@@ -331,7 +331,7 @@ final class GroupColumns {
             Member member = members.get(i);
             Box box = new Box(foot.x() + i * pitch, foot.y() + 1, pitch - 2, foot.height() - 4);
             card(member, group.ink(), box);
-            double side = shown > 1 ? PADDING - 1 : PADDING;
+            double side = shown > 1 ? PADDING / 2 : PADDING;
             double line = hasTwoLines ? LINE - 2 : LINE;
             Box first =
                     new Box(
@@ -361,6 +361,15 @@ final class GroupColumns {
             Place beside = Place.rightIn(first, CARD);
             Place below = Place.leftIn(second, CARD);
             for (Note note : member.notes()) {
+                if (shown > 1
+                        && hasTwoLines
+                        && note.isNamed()
+                        && note.meaning().sign() == Sign.FAILURE) {
+                    // A narrow card says "failed", and has the reason as a tooltip.
+                    String reason = note.forms().getFirst();
+                    drawing.add(note.withTip(reason).element(reason, second));
+                    continue;
+                }
                 // The state is one word, and leaves the second line to its cause.
                 boolean isBeside = note.meaning().sign() == Sign.STATE && member.notes().size() > 1;
                 placer.add(
