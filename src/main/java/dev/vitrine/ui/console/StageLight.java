@@ -7,6 +7,7 @@ import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.Ink;
 import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.picture.shapes.TextStyle;
 import dev.vitrine.picture.shapes.Tint;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.tools.OutputValue;
@@ -79,7 +80,7 @@ public final class StageLight {
                         .flatMap(value -> clear(lit(value, drawing.elements()), drawing).stream())
                         .distinct()
                         .toList()) {
-            Box ring = ring(element);
+            Box ring = ring(element, drawing);
             Tint tint = Tint.of(Ink.ACCENT);
             shapes.add(
                     new Shape.Plate(ring, RING_RADIUS, null, tint, RING_WIDTH, Shape.Dash.SOLID));
@@ -94,27 +95,34 @@ public final class StageLight {
                         .filter(each ->
                                 each.role() != DrawnElement.Role.SIGN
                                         || drawing.labels().stream()
-                                                .map(label -> label.box().inset(RING_GAP))
+                                                .map(label -> label.box().inset(RING_GAP / 2))
                                                 .noneMatch(text ->
-                                                        ring(each).overlaps(text)
-                                                                && !ring(each).contains(text)))
+                                                        ring(each, drawing).overlaps(text)
+                                                                && !ring(each, drawing)
+                                                                        .contains(text)))
                         .toList();
         return clear.isEmpty() ? elements : clear;
     }
 
     /// The bracket of a lag is the upper edge of its element, so its ring also takes in the
-    /// offsets.
-    private static Box ring(DrawnElement element) {
+    /// offsets, if they are above it.
+    private static Box ring(DrawnElement element, Drawing drawing) {
         Box box = element.bounds().inset(-RING_GAP);
         if (element.value() instanceof SignMeaning meaning
                 && meaning.sign() == Sign.LAG
                 && meaning.offsets() != null
                 && element.role() == DrawnElement.Role.SIGN) {
-            return new Box(
-                    box.x() - BRACKET_GAP,
-                    box.y() - OFFSETS,
-                    box.width() + 2 * BRACKET_GAP,
-                    box.height() + OFFSETS);
+            Box above =
+                    new Box(
+                            box.x() - BRACKET_GAP,
+                            box.y() - OFFSETS,
+                            box.width() + 2 * BRACKET_GAP,
+                            OFFSETS);
+            if (drawing.labels().stream()
+                    .anyMatch(label ->
+                            label.style() == TextStyle.MONO && label.box().overlaps(above))) {
+                return above.union(box);
+            }
         }
         return box;
     }
