@@ -457,6 +457,15 @@ public record Lesson(
         return all == null ? this : withChapters(List.of(all.withNumber(number).chapter(title)));
     }
 
+    /// This diagnosis with only the steps that all cases share. Any other lesson stays as it is.
+    public Lesson beforeFault() {
+        Diagnosis all = diagnosis();
+        return all == null
+                ? this
+                : withChapters(
+                        List.of(new Chapter(title, List.of(), all.shared(), all, Picture.AUTO)));
+    }
+
     public String subtitle() {
         return wording.subtitle();
     }

@@ -29,7 +29,8 @@ import java.util.stream.Stream;
 /// @param references those of all its steps
 /// @param terms those that the lesson has introduced by its end
 /// @param producers those that run at some time of the chapter, like `consumers`
-/// @param needsBrokers whether it matters which broker has a log
+/// @param needsBrokers whether it matters which broker has a log. In a diagnosis each broker may be
+///   the cause
 /// @param movesReplicas whether a broker may get a replica that it has not had
 /// @param hasRights whether the lesson has users or ACLs
 /// @param isAboutAcks whether the lesson introduces `acks` or lets the student change it, or the
@@ -124,7 +125,8 @@ public record Outlook(
                 ExpectedClients.of(actions.subList(0, before), chapter),
                 CardNeeds.of(
                         actions.subList(0, before), chapter.steps(), lesson.referencesOfResults()),
-                BrokerNeeds.exist(chapter.steps(), references, actions),
+                chapter.diagnosis() != null
+                        || BrokerNeeds.exist(chapter.steps(), references, actions),
                 actions.subList(before, ofSteps).stream()
                         .anyMatch(Action.Reassign.class::isInstance),
                 actions.stream()

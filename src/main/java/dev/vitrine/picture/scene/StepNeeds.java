@@ -4,6 +4,7 @@ import dev.vitrine.event.AclRule;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.fault.Route;
 import dev.vitrine.lesson.Action;
+import dev.vitrine.lesson.Diagnosis;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Question;
@@ -42,8 +43,16 @@ public record StepNeeds(
     private static final Set<Sign> OF_CLIENTS =
             EnumSet.of(Sign.STATE, Sign.NOTE, Sign.NAME_TAG, Sign.ORDER, Sign.FAILURE);
 
+    /// The shared steps of a diagnosis make no room for its case, because that would give a hint.
+    ///
     /// @param chapter from 0, like `index` of the step in it
     public static StepNeeds of(Lesson lesson, int chapter, int index) {
+        Diagnosis diagnosis = lesson.diagnosis();
+        boolean isShared = diagnosis != null && index < diagnosis.shared().size();
+        return inChapter(isShared ? lesson.beforeFault() : lesson, chapter, index);
+    }
+
+    private static StepNeeds inChapter(Lesson lesson, int chapter, int index) {
         List<Step> steps = lesson.chapters().get(chapter).steps();
         Step step = steps.get(index);
         Outlook outlook = Outlook.of(lesson, chapter);

@@ -131,8 +131,14 @@ public final class ReferenceCheck extends StillLesson {
         boolean makesRoom = (hasOutput || hadOutput) && !area.equals(areaBefore);
         hadOutput = hasOutput;
         areaBefore = area;
+        // Nobody sees a hidden stage move.
+        boolean isHidden = window.model().diagnosis().isHidden();
         // The controls can add any number of records.
-        if (before != null && !makesRoom && !name.equals(TRIED) && !name.equals(CODE)) {
+        if (before != null
+                && !isHidden
+                && !makesRoom
+                && !name.equals(TRIED)
+                && !name.equals(CODE)) {
             now.jumpSince(before).ifPresent(jump -> findings.jumped(moment + jump + "."));
             Optional.ofNullable(clientsBefore)
                     .flatMap(clients::since)
@@ -144,9 +150,8 @@ public final class ReferenceCheck extends StillLesson {
             }
             findings.drawn(stage);
         }
-        before = now;
-        // A hidden stage keeps an earlier picture.
-        clientsBefore = window.model().diagnosis().isHidden() ? null : clients;
+        before = isHidden ? null : now;
+        clientsBefore = clients;
     }
 
     @Override

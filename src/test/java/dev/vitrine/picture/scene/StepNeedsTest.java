@@ -27,6 +27,33 @@ final class StepNeedsTest {
                                 .isEqualTo(needs(english.read(file))));
     }
 
+    @Test
+    void theHealthyClusterOfADiagnosisLooksTheSameInEachCase() {
+        Lesson lesson = diagnosis();
+        for (int number = 2; number <= lesson.diagnosis().cases().size(); number++) {
+            assertThat(StepNeeds.of(lesson.inCase(number), 0, 0))
+                    .as("case %s", number)
+                    .isEqualTo(StepNeeds.of(lesson.inCase(1), 0, 0));
+        }
+    }
+
+    @Test
+    void aDiagnosisShowsEachBroker() {
+        Lesson lesson = diagnosis();
+        for (int number = 1; number <= lesson.diagnosis().cases().size(); number++) {
+            for (int step = 0; step < lesson.chapters().getFirst().steps().size(); step++) {
+                assertThat(StepNeeds.of(lesson.inCase(number), 0, step).outlook().needsBrokers())
+                        .as("case %s, step %s", number, step)
+                        .isTrue();
+            }
+        }
+    }
+
+    private static Lesson diagnosis() {
+        return new LessonLibrary(Path.of("scenarios"), "en")
+                .read(Path.of("scenarios", "what-is-wrong.json"));
+    }
+
     private static List<List<Object>> needs(Lesson lesson) {
         List<List<Object>> all = new ArrayList<>();
         for (int chapter = 0; chapter < lesson.chapters().size(); chapter++) {
