@@ -1,9 +1,11 @@
 package dev.vitrine.picture.scene;
 
+import dev.vitrine.event.TopicPartition;
 import dev.vitrine.lesson.ChangeableSetting;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.picture.shapes.Ink;
 import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
@@ -45,6 +47,13 @@ public record GroupProgress(
     /// Whether an open transaction stops the consumers with `read_committed`.
     public static boolean isHeldBack(@Nullable ReplicaView log) {
         return log != null && log.lastStableOffset() < log.highWatermark();
+    }
+
+    /// Without a commit, the flag of a program from outside stands where it fetches.
+    public long flagOffset(Snapshot now, TopicPartition id) {
+        return committed >= 0 || clients.stream().anyMatch(ClientView::inApp)
+                ? committed
+                : now.usage().position(group.name(), id, now.atMs());
     }
 
     /// Whether its consumers read with `read_committed`.

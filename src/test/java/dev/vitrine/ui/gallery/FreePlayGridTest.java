@@ -10,6 +10,7 @@ import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawingInput;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.RecordHighlight;
+import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.Fx;
 import dev.vitrine.ui.draw.DrawingView;
@@ -66,6 +67,41 @@ final class FreePlayGridTest extends GridLesson {
         assertThat(box(onItsWay, "way-COPY-orders-0-11@2").y())
                 .isGreaterThanOrEqualTo(box(onItsWay, "cell-orders-0@1-10").bottom());
         assertThat(at(20 + RecordFlow.TRAVEL_MS, null).element("cell-orders-0@2-10")).isNotNull();
+    }
+
+    @Test
+    void theWireOfAConsumerStartsWhereItsGroupReads() {
+        Drawing drawing = at(DrawingInput.NO_PULSE, null);
+        Box next = box(drawing, "cell-orders-1@2-8");
+        double group = box(drawing, "group-kitchen").x();
+
+        Shape.Path wire =
+                drawing.shapes().stream()
+                        .filter(Shape.Path.class::isInstance)
+                        .map(Shape.Path.class::cast)
+                        .filter(path ->
+                                path.xs().getLast() == group && path.ys().getLast() > next.bottom())
+                        .findFirst()
+                        .orElseThrow();
+
+        assertThat(wire.xs().getFirst())
+                .isBetween(box(drawing, "cell-orders-1@2-7").right(), next.x());
+    }
+
+    @Test
+    void threeMembersWithoutAPartitionAllHaveACard() {
+        Stream.of("cook1", "cook2", "cook3")
+                .forEach(name -> script.consumer(name, "orders", "kitchen"));
+        kitchen(
+                ClusterScript.member("ann", "orders", 0, 1),
+                ClusterScript.member("ben", "orders", 2),
+                ClusterScript.member("cook1", "orders"),
+                ClusterScript.member("cook2", "orders"),
+                ClusterScript.member("cook3", "orders"));
+
+        assertThat(at(DrawingInput.NO_PULSE, null).labels())
+                .extracting(Shape.Label::text)
+                .contains("cook1", "cook2", "cook3");
     }
 
     @Test

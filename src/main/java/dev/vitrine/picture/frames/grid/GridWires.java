@@ -5,6 +5,8 @@ import dev.vitrine.picture.frames.parts.ClientPlaces;
 import dev.vitrine.picture.frames.parts.RecordStrip;
 import dev.vitrine.picture.frames.wires.Routes;
 import dev.vitrine.picture.logs.OffsetWindow;
+import dev.vitrine.picture.scene.GroupProgress;
+import dev.vitrine.picture.scene.ProgressFinder;
 import dev.vitrine.picture.scene.ZoomLevel;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawingBuilder;
@@ -16,12 +18,18 @@ import dev.vitrine.picture.shapes.TakenPlaces;
 import dev.vitrine.picture.shapes.Tint;
 import dev.vitrine.picture.signs.Placer;
 import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.projection.snapshot.Snapshot.GroupView;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
 /// The wires of the grid, and the routes of what travels on them. A producer's wire leads to a line
 /// that joins the rows of its topic. From there a record travels along its row.
@@ -48,6 +56,9 @@ public final class GridWires implements Routes {
 
     private final RowWindows windows;
     private final ClientPlaces places;
+
+    /// Where the consumers' wire starts, for each row whose groups all read at one offset.
+    private final Map<TopicPartition, Double> wireStarts = new HashMap<>();
 
     public GridWires(
             GridModel model,
@@ -178,17 +189,56 @@ public final class GridWires implements Routes {
             }
         }
         double x = readersX(row);
-        if (isUp && x > 0 && row.parts().lines().count() > 0) {
+        if (isUp && x > 0) {
 
-            Point turn = new Point(last(row, leader, 0).right() + 1, row.laneOut() - 1);
-            path(
-                    drawing,
-                    List.of(turn, new Point(x, turn.y())),
-                    tint(row, SHARE),
-                    Shape.Dash.SOLID);
-            placer.addLast(
-                    () -> towards(drawing, placer.taken(), turn, cells.bottom(), tint(row, SHARE)));
+            Tint tint = tint(row, SHARE);
+            OffsetWindow window = windows.of(row, cells);
+            double y = row.laneOut() - 1;
+            SortedSet<Long> offsets = readOffsets(row.partition());
+            double start = before(window, offsets.first());
+            if (offsets.size() == 1) {
+                wireStarts.put(row.partition().id(), start);
+            }
+            // It comes last, so that it takes no room from the marks right above it.
+            placer.addLast(() ->
+                    path(
+                            drawing,
+                            List.of(new Point(start, y), new Point(x, y)),
+                            tint,
+                            Shape.Dash.SOLID));
+            // The wire of a group that reads older records than those in view comes from the edge.
+            for (long offset : offsets.tailSet(window.from())) {
+                Point turn = new Point(before(window, offset), y);
+                placer.addLast(() -> towards(drawing, placer.taken(), turn, cells.bottom(), tint));
+            }
         }
+    }
+
+    /// The offsets that the groups of a partition read next, as their marks say. Without any, it is
+    /// the high watermark, because nobody reads beyond it.
+    private SortedSet<Long> readOffsets(PartitionView partition) {
+        ProgressFinder finder = new ProgressFinder(model.scene(), model.contents());
+        SortedSet<Long> offsets = new TreeSet<>();
+        for (GroupView group : model.scene().shownGroups().shown(partition.id())) {
+            GroupProgress progress = finder.of(group, partition.id());
+            long offset =
+                    progress.next() >= 0
+                            ? progress.next()
+                            : progress.flagOffset(model.scene().snapshot(), partition.id());
+            if (progress.hasOwner() && offset >= 0) {
+                offsets.add(offset);
+            }
+        }
+        if (offsets.isEmpty()) {
+            ReplicaView log = partition.log(partition.leader());
+            offsets.add(log == null ? 0 : log.highWatermark());
+        }
+        return offsets;
+    }
+
+    /// The gap before an offset, or the nearest one in view.
+    private static double before(OffsetWindow window, long offset) {
+        return window.edge(Math.clamp(offset, window.from(), window.to()));
     }
 
     /// The part of a wire between its lane and the cells. It ends before the first words on its
@@ -300,10 +350,18 @@ public final class GridWires implements Routes {
         return way;
     }
 
+    /// Where a record leaves a large row. If that is not known, it is the last record.
+    private double firstUnread(GridRow row, int broker) {
+        double last = last(row, broker, 0).x();
+        return broker == row.partition().leader()
+                ? wireStarts.getOrDefault(row.partition().id(), last)
+                : last;
+    }
+
     private @Nullable Route read(String client, int broker, GridRow row) {
         Point start =
                 new Point(
-                        row.isLarge() ? last(row, broker, 0).x() : frame.cells(row, broker).right(),
+                        row.isLarge() ? firstUnread(row, broker) : frame.cells(row, broker).right(),
                         row.laneOut());
         Box below = places.reader(client);
         if (below != null) {

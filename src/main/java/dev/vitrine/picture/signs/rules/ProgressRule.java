@@ -22,7 +22,6 @@ import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.signs.Note;
 import dev.vitrine.picture.signs.Note.Look;
 import dev.vitrine.projection.snapshot.OffsetResets.Rewind;
-import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.workload.NewOffsets;
@@ -120,15 +119,8 @@ public record ProgressRule(StageScene scene, LogRow row, ReadCells readings) {
         return offset < 0 ? note : note.before(offset);
     }
 
-    /// Without a commit, the flag of a program from outside stands where it fetches.
     public long flagOffset() {
-        if (progress().committed() >= 0
-                || progress().clients().stream().anyMatch(ClientView::inApp)) {
-            return progress().committed();
-        }
-        return scene.snapshot()
-                .usage()
-                .position(progress().group().name(), id(), scene.snapshot().atMs());
+        return progress().flagOffset(scene.snapshot(), id());
     }
 
     /// Beside transactions "committed" has a second meaning. There a flag waits until a text refers
