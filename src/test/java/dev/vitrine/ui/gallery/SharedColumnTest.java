@@ -79,7 +79,7 @@ class SharedColumnTest extends GridLesson {
 
         assertThat(draw().labels())
                 .extracting(Shape.Label::text)
-                .contains("end 10 − committed 6 = lag 4", "10 − 8 = lag 2");
+                .contains("end 10 − committed 6 = lag 4", "end 10 − committed 8 = lag 2");
     }
 
     @Test
