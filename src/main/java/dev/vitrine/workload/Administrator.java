@@ -52,6 +52,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The lesson's administrator: Kafka's own admin client, created when it is first needed. Its
 /// methods block until the cluster answers, which it does not while time is paused. Any thread may
@@ -76,6 +77,9 @@ public final class Administrator implements AutoCloseable {
     private final ClusterTime time;
     private @Nullable Admin admin;
     private boolean closed;
+
+    /// The addresses that the client does not start with.
+    private Set<String> avoided = Set.of();
 
     Administrator(Supplier<String> bootstrap, Clock clock) {
         this.bootstrap = bootstrap;
@@ -495,13 +499,37 @@ public final class Administrator implements AutoCloseable {
         time.skipped();
     }
 
+    /// Keeps the next request away from brokers that accept connections but never answer. Kafka's
+    /// client may pick one from its old metadata and wait out its whole timeout, so a new client
+    /// asks the others.
+    ///
+    /// @param addresses empty for none
+    public synchronized void avoid(Set<String> addresses) {
+        Admin old = admin;
+        if (old != null && !(addresses.isEmpty() && avoided.isEmpty())) {
+            admin = null;
+            // Its requests may still get their answers.
+            Thread.ofVirtual().start(() -> old.close(Duration.ofMillis(ANSWER_MS_MAX)));
+        }
+        avoided = addresses;
+    }
+
+    private String firstAddresses() {
+        String all = bootstrap.get();
+        String others =
+                Stream.of(all.split(",", -1))
+                        .filter(each -> !avoided.contains(each))
+                        .collect(Collectors.joining(","));
+        return others.isEmpty() ? all : others;
+    }
+
     private synchronized Admin admin() {
         if (closed) {
             throw new WorkloadException("the cluster is closed");
         }
         Admin open = admin;
         if (open == null) {
-            open = ClockedClients.admin(ClientSettings.ofAdmin(CLIENT_ID, bootstrap.get()), time);
+            open = ClockedClients.admin(ClientSettings.ofAdmin(CLIENT_ID, firstAddresses()), time);
             admin = open;
         }
         return open;

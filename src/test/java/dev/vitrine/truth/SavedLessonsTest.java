@@ -160,6 +160,32 @@ final class SavedLessonsTest {
         }
     }
 
+    /// Kafka's admin client picks any of its open connections, by chance.
+    @Test
+    void noActionWaitsForAPausedBroker() {
+        try (FreePlay play = new FreePlay()) {
+            for (String line :
+                    List.of(
+                            "{'createTopic':{'name':'orders','replicas':[[3,1,2]]}}",
+                            "{'setOffsets':{'group':'kitchen','topic':'orders','to':'end'}}",
+                            "pause 3")) {
+                assertThat(play.act(line).join()).as("%s", play.log).isTrue();
+            }
+            Snapshot now;
+            do {
+                now = play.after(1_000).shown();
+            } while (now.partition("orders", 0).leader() == 3);
+            play.after(2_000);
+
+            for (int i = 0; i < 12; i++) {
+                String change =
+                        "{'configure':{'topic':'orders','setting':'retention.ms','value':'9000%s'}}"
+                                .formatted(i);
+                assertThat(play.act(change).join()).as("%s", play.log).isTrue();
+            }
+        }
+    }
+
     @Test
     void whatAProgramChangedIsAnActionOrIsNamed() throws Exception {
         try (FreePlay play = new FreePlay();

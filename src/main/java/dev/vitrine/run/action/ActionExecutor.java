@@ -136,7 +136,7 @@ public final class ActionExecutor {
             throw new ClusterException("can't run an action in JSON while time is paused");
         }
         SymbolTable symbols = SymbolTable.of(cluster.nodeIds().getLast(), 0);
-        symbols.partitions().putAll(workload.administrator().partitions());
+        symbols.partitions().putAll(administrator().partitions());
         symbols.tables().addAll(workload.database().names());
         for (String client : workload.clients()) {
             ProducerPlan plan = workload.producerPlan(client);
@@ -319,7 +319,7 @@ public final class ActionExecutor {
         int broker = Integer.parseInt(named.substring(BROKER.length()));
         return cluster.nodes().stream()
                 .filter(node -> node.node() == broker && node.role().isBroker())
-                .map(node -> "127.0.0.1:" + node.brokerPort())
+                .map(ActionExecutor::address)
                 .findFirst()
                 .orElseThrow(() -> new ClusterException("there is no broker " + broker));
     }
@@ -342,8 +342,25 @@ public final class ActionExecutor {
         cluster.awaitPropagation(PROPAGATION_MAX);
     }
 
+    /// It avoids the brokers that are paused now.
+    private Administrator administrator() {
+        workload.administrator()
+                .avoid(
+                        cluster.nodes().stream()
+                                .filter(node ->
+                                        node.role().isBroker()
+                                                && node.state() == NodeStatus.State.PAUSED)
+                                .map(ActionExecutor::address)
+                                .collect(Collectors.toSet()));
+        return workload.administrator();
+    }
+
+    private static String address(NodeStatus broker) {
+        return "127.0.0.1:" + broker.brokerPort();
+    }
+
     private void send(Action.Administrative request) {
-        Administrator administrator = workload.administrator();
+        Administrator administrator = administrator();
         switch (request) {
             case Action.CreateTopic(TopicPlan topic) -> create(topic);
             case Action.CreatePartitions(String topic, int partitions, var replicas) ->
