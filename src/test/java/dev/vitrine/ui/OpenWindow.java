@@ -405,6 +405,10 @@ final class OpenWindow implements AutoCloseable {
         Fx.on(() -> {
             window.close();
             stage.close();
+            // JavaFX's headless robot keeps each closed stage, and with it all that it refers to.
+            stage.setOnCloseRequest(null);
+            stage.setScene(null);
+            stage.getProperties().clear();
             return true;
         });
     }
