@@ -39,7 +39,31 @@ public final class Placer {
     private record Request(boolean isNamed, Runnable draw) {}
 
     /// @param cells the records that it is about; null for none
-    private record Left(Note note, List<Place> places, @Nullable Box cells) {}
+    private record Left(Note note, List<Place> places, @Nullable Box cells) {
+
+        /// The place between two records that the note is about, if it is in view.
+        Optional<Box> gap() {
+            return places.stream()
+                    .filter(place -> place.staysAtPoint() && note.at() instanceof Anchor.Gap)
+                    .findFirst()
+                    .map(place -> new Box(place.x(), place.line().y(), 0, place.line().height()));
+        }
+
+        /// How far the note may reach beyond its line. In the next column, it would seem to be
+        /// about another broker.
+        double reach(double width) {
+            if (note.at() instanceof Anchor.Gap) {
+                return width / 2 - GAP;
+            }
+            boolean isOfBroker =
+                    note.meaning().about().stream()
+                            .limit(1)
+                            .anyMatch(it ->
+                                    it instanceof Subject.OfReplica
+                                            || it instanceof Subject.OfNode);
+            return isOfBroker ? width - IN_LINE_MIN : width + GAP;
+        }
+    }
 
     private final DrawingBuilder drawing;
     private final TakenPlaces taken;
@@ -121,14 +145,7 @@ public final class Placer {
             }
             for (Place place : each.places) {
                 Box line = place.line();
-                // Wholly in the next column, it would seem to be about another broker.
-                boolean isOfBroker =
-                        note.meaning().about().stream()
-                                .limit(1)
-                                .anyMatch(it ->
-                                        it instanceof Subject.OfReplica
-                                                || it instanceof Subject.OfNode);
-                double reach = isOfBroker ? width - IN_LINE_MIN : width + GAP;
+                double reach = each.reach(width);
                 Box wider =
                         new Box(
                                 line.x() - reach,
@@ -166,6 +183,7 @@ public final class Placer {
         for (String text : note.forms()) {
             Optional<Box> box =
                     Optional.ofNullable(each.cells)
+                            .or(each::gap)
                             .or(() -> each.places.stream().map(Place::line).findFirst())
                             .filter(_ -> !text.isEmpty())
                             .flatMap(thing ->

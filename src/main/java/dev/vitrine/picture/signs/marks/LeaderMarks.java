@@ -129,7 +129,8 @@ record LeaderMarks(StageScene scene, RecordContents contents, LogSlot lines) {
                 || (spare != null
                         && (next == null ? lines.taken().isFree(spare) : next.fitsSpare()))) {
             // The position comes last, because it has the most places and forms.
-            if (lines.heights().hangsFlags() && !scene.names(Sign.LAG, Sign.UNREAD)) {
+            if (lines.heights().hangsFlags()
+                    && (scene.names(Sign.COMMITTED) || !scene.names(Sign.LAG, Sign.UNREAD))) {
                 var _ = flag(flag, line, rule, null);
                 brackets(line, rule, null);
             } else {
