@@ -98,7 +98,7 @@ public class LessonFilming extends StillLesson {
     public Map<String, String> awaitChanges(Challenge challenge, ChallengeSettings settings)
             throws InterruptedException {
         Map<String, String> values = settings.values(player.now());
-        HeadlessDrawing.run(() -> window().model().challenge().valuesProperty().set(values));
+        changeWindow(() -> window().model().challenge().valuesProperty().set(values));
         look(Guidance.NONE);
         take("start");
         return super.awaitChanges(challenge, settings);
@@ -157,7 +157,7 @@ public class LessonFilming extends StillLesson {
     }
 
     private boolean isHidden() {
-        return HeadlessDrawing.of(window().model().diagnosis()::isHidden);
+        return askWindow(window().model().diagnosis()::isHidden);
     }
 
     @Override

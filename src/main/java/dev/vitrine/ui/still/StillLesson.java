@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /// Fills a [StillWindow] with a lesson, and looks at it wherever the lesson would wait for its
 /// student. Nobody answers.
@@ -92,7 +93,7 @@ public abstract class StillLesson extends ForwardingAudience implements AutoClos
                             lesson,
                             model,
                             feed::now,
-                            HeadlessDrawing::run,
+                            this::changeWindow,
                             window::follow,
                             Pacing.NONE);
                 });
@@ -101,6 +102,19 @@ public abstract class StillLesson extends ForwardingAudience implements AutoClos
     @Override
     public Audience next() {
         return next;
+    }
+
+    /// The cluster's time waits for the JavaFX thread, which can be busy for seconds.
+    final <T> T askWindow(Supplier<T> question) {
+        return snapshots.whilePaused(() -> HeadlessDrawing.of(question));
+    }
+
+    final void changeWindow(Runnable change) {
+        var _ =
+                askWindow(() -> {
+                    change.run();
+                    return true;
+                });
     }
 
     /// The window shows one of the moments. On the player's thread.

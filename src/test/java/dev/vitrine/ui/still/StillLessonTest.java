@@ -1,0 +1,66 @@
+package dev.vitrine.ui.still;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.live.ClusterConfig;
+import dev.vitrine.live.EventHub;
+import dev.vitrine.live.time.DilatableClock;
+import dev.vitrine.player.Audience;
+import dev.vitrine.player.Player;
+import dev.vitrine.player.SnapshotFeed;
+import dev.vitrine.ui.draw.HeadlessDrawing;
+
+import javafx.application.Platform;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
+
+@Tag("slow")
+final class StillLessonTest {
+
+    /// Otherwise a consumer that is busy for ten seconds can be done before the next step acts.
+    @Test
+    void timeStandsStillWhileTheLessonWaitsForJavaFx() throws InterruptedException {
+        HeadlessDrawing.start();
+        LessonLibrary library = new LessonLibrary(Path.of("scenarios"), "en");
+        Lesson lesson = library.read(Path.of("scenarios", "welcome.json"));
+        EventHub hub = new EventHub();
+        List<Boolean> wasPaused = new CopyOnWriteArrayList<>();
+        try (SnapshotFeed feed = new SnapshotFeed(hub);
+                Player player =
+                        Player.open(lesson, lesson.timings(), hub, ClusterConfig::repeatable)) {
+            player.setHurrying(true);
+            DilatableClock clock = player.run().cluster().clock();
+            Audience keepsJavaFxBusy =
+                    new Audience() {
+                        @Override
+                        public void onNarration(String words) {
+                            Thread playing = Thread.currentThread();
+                            Platform.runLater(() -> {
+                                while (!waitsForAResult(playing)) {
+                                    Thread.onSpinWait();
+                                }
+                                wasPaused.add(clock.isPaused());
+                            });
+                        }
+                    };
+
+            var _ = ReferenceCheck.playOnLaptop(player, keepsJavaFxBusy, feed, library, _ -> {});
+        }
+
+        assertThat(wasPaused).containsOnly(true);
+    }
+
+    private static boolean waitsForAResult(Thread thread) {
+        return LockSupport.getBlocker(thread)
+                instanceof CompletableFuture.AsynchronousCompletionTask;
+    }
+}
