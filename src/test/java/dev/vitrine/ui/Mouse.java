@@ -20,6 +20,9 @@ final class Mouse {
 
     private static final double ASIDE = 48;
 
+    /// A new robot of the headless platform does not know where the mouse is.
+    private static Point2D lastClick = Point2D.ZERO;
+
     private Mouse() {}
 
     /// Waits for a target, and clicks it once.
@@ -48,7 +51,7 @@ final class Mouse {
 
     /// Clicks where the mouse is, as an impatient user does.
     static void clickAgain() {
-        Fx.on(() -> clickAt(new Robot().getMousePosition()));
+        Fx.on(() -> clickAt(lastClick));
         WaitForAsyncUtils.waitForFxEvents();
     }
 
@@ -66,6 +69,7 @@ final class Mouse {
         Robot robot = new Robot();
         robot.mouseMove(at);
         robot.mouseClick(MouseButton.PRIMARY);
+        lastClick = at;
         return at;
     }
 
