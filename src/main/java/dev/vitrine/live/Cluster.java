@@ -63,6 +63,7 @@ public final class Cluster implements AutoCloseable {
     private final Network network = new Network();
     private final LogTap logTap = new LogTap();
     private final Readiness readiness = new Readiness();
+    private final LaggingReplicas laggingReplicas = new LaggingReplicas();
     private final ConcurrentSkipListMap<Integer, ManagedNode> members =
             new ConcurrentSkipListMap<>();
     private final Injector injector;
@@ -261,6 +262,7 @@ public final class Cluster implements AutoCloseable {
         if (event instanceof Event.TopicCreationFailed failed) {
             LOG.warn("Node {}: {}", failed.node(), failed.text());
         }
+        laggingReplicas.observe(event);
         readiness.observe(event);
         hub.publish(event);
         stepper.observe(event);
@@ -410,6 +412,10 @@ public final class Cluster implements AutoCloseable {
     ///   log is too long to read at once
     public CompletableFuture<Long> checksum(int node, String topic, int partition) {
         return new LogReader(running(node), node, topic, partition).checksum();
+    }
+
+    public LaggingReplicas laggingReplicas() {
+        return laggingReplicas;
     }
 
     /// Waits until every running broker is registered and unfenced, and all of them know it.

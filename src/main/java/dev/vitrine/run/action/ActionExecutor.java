@@ -412,16 +412,20 @@ public final class ActionExecutor {
         if (isDown) {
             return;
         }
+        var laggedBefore = cluster.laggingReplicas().of(broker);
         try {
             TimeLimit.get(cluster.stop(broker), STOP_MS_MAX);
+            cluster.restart(broker);
+            cluster.awaitReady(READY_MAX);
+            // Otherwise a partition could have no leader while the next broker restarts.
+            cluster.laggingReplicas().awaitInSync(broker, laggedBefore, READY_MAX);
+
         } catch (ExecutionException | TimeoutException e) {
             throw new ClusterException("broker " + broker + " did not stop", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new ClusterException("interrupted while broker " + broker + " stopped", e);
+            throw new ClusterException("interrupted while broker " + broker + " restarted", e);
         }
-        cluster.restart(broker);
-        cluster.awaitReady(READY_MAX);
     }
 
     private void create(TopicPlan topic) {
