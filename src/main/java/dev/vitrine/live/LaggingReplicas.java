@@ -47,7 +47,7 @@ public final class LaggingReplicas {
     }
 
     public synchronized Set<TopicPartition> of(int broker) {
-        return Set.copyOf(lagging(broker));
+        return new HashSet<>(lagging(broker));
     }
 
     /// Waits until a broker's replicas are in sync, or the time is up.

@@ -419,7 +419,6 @@ public final class ActionExecutor {
             cluster.awaitReady(READY_MAX);
             // Otherwise a partition could have no leader while the next broker restarts.
             cluster.laggingReplicas().awaitInSync(broker, laggedBefore, READY_MAX);
-
         } catch (ExecutionException | TimeoutException e) {
             throw new ClusterException("broker " + broker + " did not stop", e);
         } catch (InterruptedException e) {
