@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import dev.vitrine.Sweep;
 import dev.vitrine.event.Event;
 import dev.vitrine.live.NodeStatus;
+import dev.vitrine.live.ProcessorTime;
 import dev.vitrine.live.Subscription;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.wire.Frames;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.Test;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -219,10 +221,31 @@ class BadFramesTest {
         othersAreServed();
     }
 
+    /// A resource of a large request costs about as much as one of a small request. The test
+    /// compares processor time, which does not depend on the load of the machine.
     @Test
     void aRequestAboutVeryManyThingsDoesNotHoldTheNodeUp() throws Exception {
-        AlterConfigsResourceCollection resources = new AlterConfigsResourceCollection();
-        for (int i = 0; i < 200_000; i++) {
+        MetadataRequestData unknown = new MetadataRequestData().setTopics(new ArrayList<>());
+        for (int i = 0; i < 5_000; i++) {
+            unknown.topics()
+                    .add(new MetadataRequestTopic().setTopicId(new Uuid(1, i)).setName(null));
+        }
+        try (RawClient client = new RawClient(port, Duration.ofMinutes(5))) {
+            long small = nanosPerResource(client, 1_000, 50);
+            long large = nanosPerResource(client, 200_000, 1);
+            assertThat(large).isLessThan(3 * small);
+        }
+        try (RawClient client = new RawClient(port)) {
+            assertThat(client.sendFrame(encoded(ApiKeys.METADATA, 13, unknown)).answer())
+                    .isPresent();
+        }
+        othersAreServed();
+    }
+
+    private static long nanosPerResource(RawClient client, int perRequest, int requests)
+            throws IOException {
+        AlterConfigsResourceCollection resources = new AlterConfigsResourceCollection(perRequest);
+        for (int i = 0; i < perRequest; i++) {
             resources.add(
                     new AlterConfigsResource()
                             .setResourceType(ConfigResource.Type.TOPIC.id())
@@ -233,17 +256,11 @@ class BadFramesTest {
                         ApiKeys.INCREMENTAL_ALTER_CONFIGS,
                         0,
                         new IncrementalAlterConfigsRequestData().setResources(resources));
-        MetadataRequestData unknown = new MetadataRequestData().setTopics(new ArrayList<>());
-        for (int i = 0; i < 5_000; i++) {
-            unknown.topics()
-                    .add(new MetadataRequestTopic().setTopicId(new Uuid(1, i)).setName(null));
-        }
-        try (RawClient client = new RawClient(port)) {
+        long before = ProcessorTime.ofNode(1).toNanos();
+        for (int i = 0; i < requests; i++) {
             assertThat(client.sendFrame(frame).answer()).isPresent();
-            assertThat(client.sendFrame(encoded(ApiKeys.METADATA, 13, unknown)).answer())
-                    .isPresent();
         }
-        othersAreServed();
+        return (ProcessorTime.ofNode(1).toNanos() - before) / requests / perRequest;
     }
 
     /// A refusal repeats the name, and with it is longer than a text of the protocol may be.

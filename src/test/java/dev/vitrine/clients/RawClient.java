@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.Optional;
 
 /// A connection that sends what it likes.
@@ -14,9 +15,14 @@ final class RawClient implements AutoCloseable {
     private final DataInputStream in;
 
     RawClient(int port) throws IOException {
+        this(port, LiveCluster.PATIENCE);
+    }
+
+    /// @param patience how long it waits for an answer
+    RawClient(int port, Duration patience) throws IOException {
         socket = new Socket("127.0.0.1", port);
         socket.setTcpNoDelay(true);
-        socket.setSoTimeout((int) LiveCluster.PATIENCE.toMillis());
+        socket.setSoTimeout((int) patience.toMillis());
         in = new DataInputStream(socket.getInputStream());
     }
 

@@ -11,29 +11,15 @@ import dev.vitrine.event.Event;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-import java.lang.management.ManagementFactory;
-import java.lang.management.ThreadMXBean;
 import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /// A node that waits for something takes neither time of the processor nor memory.
 @Tag("slow")
 class IdleNodeTest extends WithToys {
-    /// What the node's thread took of the processor so far.
-    private static long workedMs() {
-        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-        long nanos =
-                Arrays.stream(threads.getThreadInfo(threads.getAllThreadIds()))
-                        .filter(each -> each != null && each.getThreadName().equals("node-1"))
-                        .mapToLong(each -> threads.getThreadCpuTime(each.getThreadId()))
-                        .sum();
-        return TimeUnit.NANOSECONDS.toMillis(nanos);
-    }
-
     /// Takes one frame and no more, and counts how often it is asked for its deadline until that
     /// comes.
     private static final class Counting extends Toy {
@@ -85,9 +71,9 @@ class IdleNodeTest extends WithToys {
                         });
         apply("slow-disk 1 1000");
         try (Plug plug = plug(1)) {
-            long beforeMs = workedMs();
+            long beforeMs = ProcessorTime.ofNode(1).toMillis();
             assertThat(plug.ask("one")).isEqualTo("one");
-            assertThat(workedMs() - beforeMs).isLessThan(100);
+            assertThat(ProcessorTime.ofNode(1).toMillis() - beforeMs).isLessThan(100);
         }
     }
 
@@ -116,9 +102,9 @@ class IdleNodeTest extends WithToys {
             cluster.clock().pause();
             greedy.readWhatIsThere();
             told.drain(_ -> {});
-            long beforeMs = workedMs();
+            long beforeMs = ProcessorTime.ofNode(1).toMillis();
             assertThat(told.await(Duration.ofMillis(500))).isFalse();
-            assertThat(workedMs() - beforeMs).isLessThan(50);
+            assertThat(ProcessorTime.ofNode(1).toMillis() - beforeMs).isLessThan(50);
         }
     }
 
