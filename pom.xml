@@ -41,7 +41,7 @@
     <tests.more>src/test/java</tests.more>
     <!-- The profile named-tests compiles with Recompile.java, and leaves this file. -->
     <recompiled>${project.build.directory}/recompiled</recompiled>
-    <tests.ran>Ran the short tests: unit tests, every lesson once with its pictures, real clients, some journeys in the window and some seeds. For the slow tests, Error Prone and the formatter too, run: mvn -q verify -Pall</tests.ran>
+    <tests.ran>Ran the short tests: unit tests, the facts of every lesson, real clients, some journeys in the window and some seeds. For the slow tests, Error Prone and the formatter too, run: mvn -q verify -Pall</tests.ran>
     <javafx.directory>${project.build.directory}/javafx</javafx.directory>
     <lint.phase>none</lint.phase>
     <lint.directory>${project.build.directory}/lint</lint.directory>

@@ -1,15 +1,12 @@
 package dev.vitrine.cli;
 
-import dev.vitrine.cluster.live.ClusterConfig;
-import dev.vitrine.cluster.live.EventHub;
 import dev.vitrine.lesson.FactResult;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Outcome;
-import dev.vitrine.run.player.Player;
-import dev.vitrine.run.player.SnapshotFeed;
 import dev.vitrine.support.failure.CommandException;
 import dev.vitrine.ui.draw.HeadlessDrawing;
 import dev.vitrine.ui.handout.QuestionPage;
+import dev.vitrine.ui.slide.LiveLesson;
 
 import org.jspecify.annotations.Nullable;
 
@@ -108,16 +105,13 @@ final class Handout implements Callable<Integer> {
     private Optional<String> play(LessonSheet sheet) throws InterruptedException {
         HeadlessDrawing.start();
         Lesson parsed = sheet.lesson();
-        EventHub hub = new EventHub();
-        try (SnapshotFeed feed = new SnapshotFeed(hub);
-                Player player =
-                        Player.open(parsed, parsed.timings(), hub, ClusterConfig::repeatable)) {
-            LessonSheet.Writer writer = sheet.writer(player, feed);
-            player.setHurrying(true);
-            if (!hasEnded(player.play(writer.audience()))) {
+        try (LiveLesson played = LiveLesson.start(parsed, parsed.timings())) {
+            LessonSheet.Writer writer = sheet.writer(played);
+            if (!hasEnded(played.play(writer.audience()))) {
                 return Optional.empty();
             }
-            LessonSheet.falsePictures(player).forEach(spec.commandLine().getErr()::println);
+            LessonSheet.falsePictures(played.player())
+                    .forEach(spec.commandLine().getErr()::println);
             sayWhatIsLeftOut(parsed);
             return Optional.of(writer.page().get());
         }

@@ -1,17 +1,14 @@
 package dev.vitrine.cli;
 
-import dev.vitrine.cluster.live.ClusterConfig;
 import dev.vitrine.lesson.FactResult;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Outcome;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.picture.shapes.Drawing;
-import dev.vitrine.run.player.Player;
-import dev.vitrine.run.player.SnapshotFeed;
 import dev.vitrine.support.failure.CommandException;
 import dev.vitrine.support.output.OutputKind;
 import dev.vitrine.ui.draw.HeadlessDrawing;
-import dev.vitrine.ui.slide.LessonRecording;
+import dev.vitrine.ui.slide.LiveLesson;
 import dev.vitrine.ui.still.CardDrawings;
 import dev.vitrine.ui.still.LessonFilming;
 import dev.vitrine.ui.web.CourseLinks;
@@ -110,22 +107,11 @@ record LessonExport(LessonLibrary library, CommandLine command) {
             throws InterruptedException {
         Lesson lesson = sheet.lesson();
         HeadlessDrawing.start();
-        try (LessonRecording left = new LessonRecording();
-                LessonRecording right = new LessonRecording();
-                SnapshotFeed feed = new SnapshotFeed(left.hub());
-                Player player =
-                        Player.open(
-                                lesson,
-                                lesson.timings(),
-                                left.hub(),
-                                right.hub(),
-                                ClusterConfig::repeatable)) {
-            LessonSheet.Writer handout = sheet.writer(player, feed);
-            player.setHurrying(true);
-            try (LessonFilming filming =
-                    new LessonFilming(handout.audience(), player, feed, library, left, right)) {
-                Outcome outcome = player.play(filming);
-                List<String> falsePictures = LessonSheet.falsePictures(player);
+        try (LiveLesson played = LiveLesson.record(lesson)) {
+            LessonSheet.Writer handout = sheet.writer(played);
+            try (LessonFilming filming = new LessonFilming(handout.audience(), played, library)) {
+                Outcome outcome = played.play(filming);
+                List<String> falsePictures = LessonSheet.falsePictures(played.player());
                 if (outcome.passed() && !falsePictures.isEmpty()) {
                     sayWhyNot(lesson, String.join(" ", falsePictures));
                     return Optional.empty();

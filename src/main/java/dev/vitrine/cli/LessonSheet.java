@@ -5,13 +5,13 @@ import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.run.player.Audience;
 import dev.vitrine.run.player.Player;
-import dev.vitrine.run.player.SnapshotFeed;
 import dev.vitrine.support.failure.CommandException;
 import dev.vitrine.ui.handout.ChallengeTranscript;
 import dev.vitrine.ui.handout.HandoutPage;
 import dev.vitrine.ui.handout.LessonTranscript;
 import dev.vitrine.ui.handout.QuestionPage;
 import dev.vitrine.ui.handout.TaskPage;
+import dev.vitrine.ui.slide.PlayedLesson;
 import dev.vitrine.ui.still.LessonStage;
 
 import java.io.IOException;
@@ -35,11 +35,10 @@ record LessonSheet(Lesson lesson, LessonLibrary library, Content content) {
     /// @param page then gives the hand-out
     record Writer(Audience audience, Supplier<String> page) {}
 
-    /// @param feed has all events of the player's cluster
-    Writer writer(Player player, SnapshotFeed feed) {
-        LessonStage stage = new LessonStage(player, feed);
+    Writer writer(PlayedLesson played) {
+        LessonStage stage = new LessonStage(played);
         if (lesson.isChallenge()) {
-            ChallengeTranscript tested = new ChallengeTranscript(stage, player::now);
+            ChallengeTranscript tested = new ChallengeTranscript(stage, played::valuesOf);
             return new Writer(tested, () -> task().ofChallenge(tested));
         }
         LessonTranscript transcript = new LessonTranscript(lesson, stage);

@@ -1,6 +1,5 @@
 package dev.vitrine.cli;
 
-import dev.vitrine.cluster.live.ClusterConfig;
 import dev.vitrine.cluster.live.EventHub;
 import dev.vitrine.cluster.live.files.FilePermissions;
 import dev.vitrine.lesson.FactResult;
@@ -15,12 +14,12 @@ import dev.vitrine.model.fault.TimeCommand;
 import dev.vitrine.run.player.Audience;
 import dev.vitrine.run.player.Player;
 import dev.vitrine.run.player.Report;
-import dev.vitrine.run.player.SnapshotFeed;
 import dev.vitrine.support.failure.CommandException;
 import dev.vitrine.support.output.OutputKind;
 import dev.vitrine.ui.WindowLauncher;
 import dev.vitrine.ui.course.StartOptions;
 import dev.vitrine.ui.draw.HeadlessDrawing;
+import dev.vitrine.ui.slide.LiveLesson;
 import dev.vitrine.ui.still.LessonScreenshots;
 import dev.vitrine.ui.still.ReferenceCheck;
 import dev.vitrine.ui.still.Screenshot;
@@ -44,7 +43,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 
 /// `play FILE or ID`: a lesson, without a window as a page of text.
 @Command(name = "play", description = "Play a lesson.", sortOptions = false)
@@ -166,7 +164,9 @@ final class Play implements Callable<Integer> {
     }
 
     private Outcome play(Lesson parsed, TextLesson text) throws InterruptedException {
-        try (Player player = open(parsed, text, new EventHub(), config -> config)) {
+        try (Player player =
+                Player.open(parsed, announce(parsed, text), new EventHub(), config -> config)) {
+            configure(player);
             return player.play(text);
         }
     }
@@ -197,31 +197,31 @@ final class Play implements Callable<Integer> {
         HeadlessDrawing.start();
         Consumer<Screenshot> write = pictures::write;
         Consumer<Screenshot> take = kept == null ? write : write.andThen(kept::compare);
-        EventHub hub = new EventHub();
-        try (SnapshotFeed feed = new SnapshotFeed(hub);
-                Player player = open(parsed, text, hub, ClusterConfig::repeatable);
+        try (LiveLesson played = LiveLesson.start(parsed, announce(parsed, text));
                 StillLesson screenshots =
                         pictures.areWanted()
-                                ? new LessonScreenshots(
-                                        text, player, feed, in.library(), format, take)
+                                ? new LessonScreenshots(text, played, in.library(), format, take)
                                 : null) {
+            configure(played.player());
             Audience audience = screenshots == null ? text : screenshots;
             return drawn == null
-                    ? player.play(audience)
-                    : ReferenceCheck.play(player, audience, feed, in.library(), drawn);
+                    ? played.play(audience)
+                    : ReferenceCheck.play(played, audience, in.library(), drawn);
         }
     }
 
-    private Player open(
-            Lesson parsed, TextLesson text, EventHub hub, UnaryOperator<ClusterConfig> adjust) {
+    /// Prints the heading, and returns the timings that it names.
+    private TimingPreset announce(Lesson parsed, TextLesson text) {
         TimingPreset chosen = timings == null ? parsed.timings() : timings;
         text.open(parsed, chosen.word());
-        Player player = Player.open(parsed, chosen, hub, adjust);
+        return chosen;
+    }
+
+    private void configure(Player player) {
         player.run().cluster().clock().setSlowdown(slowdown());
         player.setHurrying(speed == null);
         player.setTriesControls(check);
         player.setWaitMsMax(patience * 1_000L);
-        return player;
     }
 
     private void printDifferences(KeptPictures kept) {

@@ -1,6 +1,6 @@
 package dev.vitrine.lesson;
 
-import dev.vitrine.lesson.expression.ExpressionEvaluator;
+import dev.vitrine.lesson.expression.ExpressionValues;
 
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -32,7 +32,7 @@ public record Challenge(
     }
 
     /// The references of [#success], with their present brokers.
-    public List<Reference> references(ExpressionEvaluator facts) {
+    public List<Reference> references(ExpressionValues facts) {
         return references.stream().map(each -> each.withValues(text -> text, facts)).toList();
     }
 }

@@ -1,6 +1,6 @@
 package dev.vitrine.lesson;
 
-import dev.vitrine.lesson.expression.ExpressionEvaluator;
+import dev.vitrine.lesson.expression.ExpressionValues;
 
 import org.jspecify.annotations.Nullable;
 
@@ -73,7 +73,7 @@ public record CodeExample(Kind kind, String file, String source, String whole, L
                 .toList();
     }
 
-    CodeExample withValues(ExpressionEvaluator facts) {
+    CodeExample withValues(ExpressionValues facts) {
         return new CodeExample(
                 kind,
                 file,
@@ -82,7 +82,7 @@ public record CodeExample(Kind kind, String file, String source, String whole, L
                 shown.stream().map(line -> withValues(line, facts)).toList());
     }
 
-    private static Line withValues(Line line, ExpressionEvaluator facts) {
+    private static Line withValues(Line line, ExpressionValues facts) {
         Reference reference = line.reference();
         return reference == null
                 ? line

@@ -1,6 +1,6 @@
 package dev.vitrine.lesson;
 
-import dev.vitrine.lesson.expression.ExpressionEvaluator;
+import dev.vitrine.lesson.expression.ExpressionValues;
 
 import java.util.List;
 import java.util.stream.Stream;
@@ -25,7 +25,7 @@ public record CodePage(List<CodeExample> examples, String note) {
     }
 
     /// This page with the present brokers in its references.
-    public CodePage withValues(ExpressionEvaluator facts) {
+    public CodePage withValues(ExpressionValues facts) {
         return new CodePage(examples.stream().map(each -> each.withValues(facts)).toList(), note);
     }
 }

@@ -1,6 +1,6 @@
 package dev.vitrine.lesson;
 
-import dev.vitrine.lesson.expression.ExpressionEvaluator;
+import dev.vitrine.lesson.expression.ExpressionValues;
 import dev.vitrine.lesson.expression.ParsedExpression;
 import dev.vitrine.lesson.expression.TextWithValues;
 
@@ -65,17 +65,17 @@ public record Expectation(
     }
 
     /// What the student reads when the fact does not hold.
-    public String otherwise(ExpressionEvaluator facts) {
+    public String otherwise(ExpressionValues facts) {
         return TextWithValues.of(otherwise, values, facts);
     }
 
     /// How it came about that the fact does not hold.
-    public String because(ExpressionEvaluator facts) {
+    public String because(ExpressionValues facts) {
         return TextWithValues.of(because, values, facts);
     }
 
     /// The references of that text, with the same values.
-    public List<Reference> references(ExpressionEvaluator facts) {
+    public List<Reference> references(ExpressionValues facts) {
         return references.stream()
                 .map(each -> each.withValues(text -> TextWithValues.of(text, values, facts), facts))
                 .toList();

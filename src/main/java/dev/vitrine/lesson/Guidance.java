@@ -1,6 +1,6 @@
 package dev.vitrine.lesson;
 
-import dev.vitrine.lesson.expression.ExpressionEvaluator;
+import dev.vitrine.lesson.expression.ExpressionValues;
 import dev.vitrine.lesson.expression.ParsedExpression;
 
 import org.jspecify.annotations.Nullable;
@@ -63,7 +63,7 @@ public record Guidance(
     }
 
     /// This guidance with the present values.
-    Guidance withValues(UnaryOperator<String> change, ExpressionEvaluator facts) {
+    Guidance withValues(UnaryOperator<String> change, ExpressionValues facts) {
         return new Guidance(
                 change.apply(turn),
                 turnUntil,

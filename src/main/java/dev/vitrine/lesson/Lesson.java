@@ -1,7 +1,7 @@
 package dev.vitrine.lesson;
 
 import dev.vitrine.engine.event.AclRule;
-import dev.vitrine.lesson.expression.ExpressionEvaluator;
+import dev.vitrine.lesson.expression.ExpressionValues;
 import dev.vitrine.lesson.expression.TextWithValues;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
@@ -298,7 +298,7 @@ public record Lesson(
         }
 
         /// This step with the present values in its texts.
-        public Step withValues(ExpressionEvaluator facts) {
+        public Step withValues(ExpressionValues facts) {
             UnaryOperator<String> filled =
                     text -> TextWithValues.of(text, guidance.values(), facts);
             return new Step(

@@ -2,7 +2,7 @@ package dev.vitrine.lesson;
 
 import dev.vitrine.lesson.ViewDirective.Target;
 import dev.vitrine.lesson.expression.Expression;
-import dev.vitrine.lesson.expression.ExpressionEvaluator;
+import dev.vitrine.lesson.expression.ExpressionValues;
 import dev.vitrine.lesson.expression.ParsedExpression;
 import dev.vitrine.lesson.expression.Value;
 import dev.vitrine.model.projection.snapshot.Subject;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// @param offset in the partition that is the target; null for the target itself
 public record Place(Target target, @Nullable ParsedExpression offset) {
     /// This place with the present values.
-    Place known(ExpressionEvaluator facts) {
+    Place known(ExpressionValues facts) {
         if (offset == null) {
             return new Place(target.known(facts), null);
         }

@@ -1,6 +1,6 @@
 package dev.vitrine.lesson;
 
-import dev.vitrine.lesson.expression.ExpressionEvaluator;
+import dev.vitrine.lesson.expression.ExpressionValues;
 import dev.vitrine.lesson.expression.ParsedExpression;
 
 import org.jspecify.annotations.Nullable;
@@ -23,7 +23,7 @@ public sealed interface Question {
     }
 
     /// This question with the present values in its texts and places.
-    default Question withValues(UnaryOperator<String> change, ExpressionEvaluator facts) {
+    default Question withValues(UnaryOperator<String> change, ExpressionValues facts) {
         return switch (this) {
             case OfChoice(String text, var choices) ->
                     new OfChoice(
@@ -43,7 +43,7 @@ public sealed interface Question {
             @Nullable Place place,
             @Nullable OutputSpot output,
             ParsedExpression rightIf) {
-        private Choice withValues(UnaryOperator<String> change, ExpressionEvaluator facts) {
+        private Choice withValues(UnaryOperator<String> change, ExpressionValues facts) {
             return new Choice(
                     change.apply(text), place == null ? null : place.known(facts), output, rightIf);
         }

@@ -2,7 +2,7 @@ package dev.vitrine.lesson;
 
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.lesson.ViewDirective.Target;
-import dev.vitrine.lesson.expression.ExpressionEvaluator;
+import dev.vitrine.lesson.expression.ExpressionValues;
 import dev.vitrine.model.projection.snapshot.Snapshot.Range;
 import dev.vitrine.model.projection.snapshot.Subject;
 
@@ -73,7 +73,7 @@ public record Reference(
     }
 
     /// This reference with its present values in the text, and its present brokers.
-    public Reference withValues(UnaryOperator<String> filled, ExpressionEvaluator facts) {
+    public Reference withValues(UnaryOperator<String> filled, ExpressionValues facts) {
         return new Reference(
                 filled.apply(before),
                 filled.apply(phrase),

@@ -1,6 +1,6 @@
 package dev.vitrine.lesson;
 
-import dev.vitrine.lesson.expression.ExpressionEvaluator;
+import dev.vitrine.lesson.expression.ExpressionValues;
 
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -16,7 +16,7 @@ public record Trial(List<Control> controls, List<Reference> references) {
         return !controls.isEmpty();
     }
 
-    Trial withValues(UnaryOperator<String> filled, ExpressionEvaluator facts) {
+    Trial withValues(UnaryOperator<String> filled, ExpressionValues facts) {
         return new Trial(
                 controls.stream()
                         .map(each -> each.withButton(filled.apply(each.button())))

@@ -1,6 +1,6 @@
 package dev.vitrine.lesson;
 
-import dev.vitrine.lesson.expression.ExpressionEvaluator;
+import dev.vitrine.lesson.expression.ExpressionValues;
 import dev.vitrine.lesson.expression.ParsedExpression;
 import dev.vitrine.lesson.expression.Value;
 import dev.vitrine.model.projection.snapshot.Subject;
@@ -29,7 +29,7 @@ public record ViewDirective(
         public static final Resolved UNCHANGED = new Resolved(null, List.of(), "", "");
     }
 
-    public Resolved resolve(ExpressionEvaluator evaluator) {
+    public Resolved resolve(ExpressionValues evaluator) {
         return new Resolved(
                 selected == null ? null : selected.subject(evaluator),
                 highlighted.stream()
@@ -43,7 +43,7 @@ public record ViewDirective(
     /// Something on the stage.
     public sealed interface Target {
         /// Null if the broker is not known.
-        private @Nullable Subject subject(ExpressionEvaluator evaluator) {
+        private @Nullable Subject subject(ExpressionValues evaluator) {
             return switch (this) {
                 case OfThing(Subject thing) -> thing;
                 case OfBroker(ParsedExpression broker) ->
@@ -54,7 +54,7 @@ public record ViewDirective(
         }
 
         /// The same with its present broker, if that is known.
-        default Target known(ExpressionEvaluator evaluator) {
+        default Target known(ExpressionValues evaluator) {
             Subject thing = subject(evaluator);
             return thing == null ? this : new OfThing(thing);
         }

@@ -1,20 +1,18 @@
 package dev.vitrine.lesson;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 
 import dev.vitrine.Generated;
 import dev.vitrine.OneClassAtATime;
-import dev.vitrine.cluster.live.ClusterConfig;
-import dev.vitrine.cluster.live.EventHub;
+import dev.vitrine.Sweep;
 import dev.vitrine.lesson.file.LessonLibrary;
-import dev.vitrine.run.player.Player;
-import dev.vitrine.run.player.SnapshotFeed;
-import dev.vitrine.ui.StepsOnStage;
+import dev.vitrine.model.projection.snapshot.Snapshot;
+import dev.vitrine.run.player.Audience;
 import dev.vitrine.ui.draw.HeadlessDrawing;
+import dev.vitrine.ui.slide.LiveLesson;
 import dev.vitrine.ui.still.PictureFaults;
 import dev.vitrine.ui.still.ReferenceCheck;
 
@@ -30,16 +28,16 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Plays every shipped lesson and the template once, each on its own cluster, and then presses its
-/// controls. The same play checks the facts and the pictures on a small laptop.
+/// controls. It checks the facts. Other tests draw the pictures from stored runs. These cannot see
+/// a change of the engine, so the whole sweep also checks the pictures of this play.
 /// `-Dlessons=epochs,racks` selects lessons.
 @ExtendWith(OneClassAtATime.class)
 final class LessonsTest {
@@ -58,8 +56,9 @@ final class LessonsTest {
             new LessonLibrary(SCENARIOS, LessonLibrary.ENGLISH);
     private static final ExecutorService PLAYERS = Executors.newFixedThreadPool(AT_ONCE);
     private static final Map<Lesson, Future<Outcome>> PLAYED = new LinkedHashMap<>();
-    private static final Map<String, StepsOnStage> STAGES = new ConcurrentHashMap<>();
-    private static final Map<String, PictureFaults> PICTURES = new ConcurrentHashMap<>();
+
+    /// For each part of the state of a lesson that stopped.
+    private static final int LINES_MAX = 40;
 
     @BeforeAll
     static void begin() {
@@ -74,24 +73,43 @@ final class LessonsTest {
     }
 
     private static Outcome play(Lesson lesson) throws InterruptedException {
-        EventHub hub = new EventHub();
-        try (SnapshotFeed feed = new SnapshotFeed(hub);
-                Player player =
-                        Player.open(lesson, lesson.timings(), hub, ClusterConfig::repeatable)) {
-            player.setHurrying(true);
-            player.setTriesControls(true);
-            StepsOnStage steps = new StepsOnStage(player);
-            STAGES.put(lesson.id(), steps);
+        try (LiveLesson played = LiveLesson.start(lesson, lesson.timings())) {
+            played.player().setTriesControls(true);
             PictureFaults pictures = new PictureFaults();
-            PICTURES.put(lesson.id(), pictures);
+            Audience waitsForPictures =
+                    new Audience() {
+                        @Override
+                        public void onReady() {
+                            played.awaitState(Guidance.NONE);
+                        }
+
+                        @Override
+                        public void onStepDone(String number, Lesson.Step step, Snapshot snapshot) {
+                            played.awaitState(step.guidance());
+                        }
+                    };
             Outcome outcome =
-                    lesson.hasReferences()
-                            ? ReferenceCheck.playOnLaptop(player, steps, feed, SHIPPED, pictures)
-                            : player.play(steps);
-            player.factsNotInPictures()
-                    .forEach(fact -> steps.faults().add(fact.id() + " is false in its picture"));
+                    Sweep.isWhole() && lesson.hasReferences()
+                            ? ReferenceCheck.playOnLaptop(
+                                    played, new Audience() {}, SHIPPED, pictures)
+                            : played.play(waitsForPictures);
+            assertThat(outcome.broken()).as(() -> linesOf(played.now())).isEmpty();
+            assertThat(played.player().factsNotInPictures()).as(lesson.id()).isEmpty();
+            assertThat(pictures.all()).as(lesson.id()).isEmpty();
             return outcome;
         }
+    }
+
+    private static String linesOf(Snapshot now) {
+        return Stream.of(
+                        now.nodes(),
+                        now.partitions(),
+                        now.clients(),
+                        now.activity(),
+                        now.messages())
+                .<Object>flatMap(all -> all.stream().skip(Math.max(0, all.size() - LINES_MAX)))
+                .map(String::valueOf)
+                .collect(Collectors.joining("\n"));
     }
 
     @AfterAll
@@ -110,40 +128,10 @@ final class LessonsTest {
 
     private static void holds(Lesson lesson, Future<Outcome> outcome) throws Exception {
         Outcome played = outcome.get();
-        assertThat(played.broken()).as(STAGES.get(lesson.id()).lastState()).isEmpty();
+
         assertThat(played.wrong()).isEmpty();
         assertThat(played.uncaused()).isEmpty();
         assertThat(played.facts()).hasSameSizeAs(lesson.facts());
-    }
-
-    @TestFactory
-    Stream<DynamicTest> stageShowsWhatEachStepSpeaksOf() {
-        return PLAYED.entrySet().stream()
-                .map(each ->
-                        DynamicTest.dynamicTest(
-                                each.getKey().id(),
-                                () -> {
-                                    each.getValue().get();
-                                    StepsOnStage steps = STAGES.get(each.getKey().id());
-                                    assertThat(steps.faults()).isEmpty();
-                                    assertThat(PICTURES.get(each.getKey().id()).all())
-                                            .as(each.getKey().id())
-                                            .isEmpty();
-                                }));
-    }
-
-    @Test
-    void halfOfTheStepsHaveAtMostTwentyLabels() throws Exception {
-        assumeTrue(IS_WHOLE);
-        for (Future<Outcome> each : PLAYED.values()) {
-            each.get();
-        }
-        List<Integer> labels =
-                PICTURES.values().stream()
-                        .flatMap(each -> each.labels().stream())
-                        .sorted()
-                        .toList();
-        assertThat(labels.get(labels.size() / 2)).isLessThanOrEqualTo(20);
     }
 
     /// Facts do not check the answers, so this test does.

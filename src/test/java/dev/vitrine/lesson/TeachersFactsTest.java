@@ -2,22 +2,26 @@ package dev.vitrine.lesson;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.cluster.live.ClusterConfig;
 import dev.vitrine.cluster.live.EventHub;
 import dev.vitrine.lesson.file.LessonReader;
+import dev.vitrine.run.player.Audience;
 import dev.vitrine.run.player.Player;
-import dev.vitrine.ui.StepsOnStage;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Facts that a teacher wrote from the guide, and that are true of what the cluster does.
+@Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class TeachersFactsTest {
     private static void holds(String json) throws InterruptedException {
         Lesson lesson = LessonReader.read("own", json);
         try (Player player =
                 Player.open(lesson, lesson.timings(), new EventHub(), ClusterConfig::repeatable)) {
             player.setHurrying(true);
-            Outcome outcome = player.play(new StepsOnStage(player));
+            Outcome outcome = player.play(new Audience() {});
 
             assertThat(outcome.broken()).isEmpty();
             assertThat(outcome.wrong()).isEmpty();

@@ -25,6 +25,7 @@ import dev.vitrine.run.LiveRun;
 import dev.vitrine.run.LogRange;
 import dev.vitrine.run.LogReadText;
 import dev.vitrine.run.RecordRow;
+import dev.vitrine.run.RunData;
 import dev.vitrine.run.player.Player;
 import dev.vitrine.run.player.RightSide;
 import dev.vitrine.run.player.Turn;
@@ -38,6 +39,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /// Plays a lesson up to its key moment and records that: the end of the last step with the most
 /// facts. The key moment of the first screen is the student's turn.
@@ -48,6 +50,7 @@ final class LessonRecorder extends StepAudience {
     /// With this number of orders, the first screen shows what the cluster does.
     private static final long ORDERS_OF_WELCOME = 6;
 
+    private final Player player;
     private final LiveRun live;
     private final Subscription events;
     private final Recording recording;
@@ -60,7 +63,7 @@ final class LessonRecorder extends StepAudience {
     private @Nullable LessonRecorder right;
 
     private LessonRecorder(Player player, LiveRun live, Subscription events, Recording recording) {
-        super(player);
+        this.player = player;
         this.live = live;
         this.events = events;
         this.recording = recording;
@@ -127,8 +130,16 @@ final class LessonRecorder extends StepAudience {
     }
 
     @Override
-    LiveRun run() {
-        return live;
+    RunData data() {
+        return live.latest();
+    }
+
+    @Override
+    List<String> clients() {
+        return Stream.concat(
+                        live.workload().clients().stream(),
+                        player.now().clients().stream().map(ClientView::name))
+                .toList();
     }
 
     /// The student changes nothing, so the test of a challenge fails.

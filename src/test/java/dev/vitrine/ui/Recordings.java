@@ -39,6 +39,22 @@ public final class Recordings {
     public static void renew(
             Path lessons, List<String> ids, Function<String, Path> recording, Recorder recorder)
             throws Exception {
+        renew(id -> lessons.resolve(id + ".json"), ids, recording, recorder);
+    }
+
+    /// Whether a recording was made from the present version of a lesson's file.
+    public static boolean isCurrent(Path recording, Path lesson) throws IOException {
+        return Files.readAllLines(CHECKSUMS)
+                .contains(recording.toString().replace('\\', '/') + " " + checksum(lesson));
+    }
+
+    /// @param lesson the file of a lesson
+    public static void renew(
+            Function<String, Path> lesson,
+            List<String> ids,
+            Function<String, Path> recording,
+            Recorder recorder)
+            throws Exception {
         if (!Generated.isWriting()) {
             return;
         }
@@ -49,7 +65,7 @@ public final class Recordings {
         for (String id : ids) {
             Path file = recording.apply(id);
             String name = file.toString().replace('\\', '/');
-            String now = checksum(lessons.resolve(id + ".json"));
+            String now = checksum(lesson.apply(id));
             if (!Files.exists(file) || !now.equals(checksums.get(name))) {
                 tasks.add(() -> {
                     recorder.record(id);

@@ -8,33 +8,28 @@ import dev.vitrine.lesson.Question.OfBroker;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.ViewDirective;
 import dev.vitrine.picture.words.ShownQuestion;
-import dev.vitrine.run.LiveRun;
+import dev.vitrine.run.RunData;
 import dev.vitrine.run.player.Audience;
-import dev.vitrine.run.player.Player;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
 /// Remembers what the lesson view shows in a step.
 abstract class StepAudience implements Audience {
-    final Player player;
+
     private ViewDirective.Resolved aim = ViewDirective.Resolved.UNCHANGED;
     private String narration = "";
     private List<Reference> references = List.of();
     private @Nullable ShownQuestion question;
 
-    StepAudience(Player player) {
-        this.player = player;
-    }
+    /// The records of the cluster.
+    abstract RunData data();
 
-    /// The run whose moments it remembers.
-    LiveRun run() {
-        return player.run();
-    }
+    /// The names of its clients, also of those that have left.
+    abstract List<String> clients();
 
     @Override
     public void onStep(String number, Step step) {
@@ -76,15 +71,9 @@ abstract class StepAudience implements Audience {
             List<LessonMoment.Log> logs) {
         int dot = number.indexOf('.');
         Map<String, List<ReceivedRecord>> received = new TreeMap<>();
-        // The stage also shows what a consumer received before it left.
-        List<String> clients = new ArrayList<>(run().workload().clients());
-        player.now().clients().forEach(client -> clients.add(client.name()));
-        for (String client : clients) {
+        for (String client : clients()) {
             received.put(
-                    client,
-                    run().workload()
-                            .history()
-                            .newest(client, Long.MAX_VALUE, ConsumerHistory.RECORDS_MAX));
+                    client, data().received(client, Long.MAX_VALUE, ConsumerHistory.RECORDS_MAX));
         }
         return new LessonMoment(
                 Integer.parseInt(number.substring(0, dot)),

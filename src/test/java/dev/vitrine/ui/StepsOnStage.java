@@ -2,7 +2,6 @@ package dev.vitrine.ui;
 
 import dev.vitrine.Sweep;
 import dev.vitrine.lesson.Lesson.Step;
-import dev.vitrine.lesson.Outcome;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Subject;
@@ -11,7 +10,8 @@ import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.Shape;
-import dev.vitrine.run.player.Player;
+import dev.vitrine.run.RunData;
+import dev.vitrine.ui.slide.PlayedLesson;
 
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -19,8 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Looks at the lesson view at the end of each step, in windows of up to three sizes: what the step
 /// speaks of is on the stage and not dimmed, and no label needs a term that was not explained.
@@ -49,16 +47,13 @@ public final class StepsOnStage extends StepAudience {
                             Term.INTERNAL_TOPIC, "internal|^__",
                             Term.PORT, "^:\\d+$"));
 
-    /// For each part of the last state.
-    private static final int LINES_MAX = 40;
-
     private static LessonScreen screen;
 
     private final List<String> faults = new ArrayList<>();
-    private volatile String lastState = "";
+    private final PlayedLesson played;
 
-    public StepsOnStage(Player player) {
-        super(player);
+    public StepsOnStage(PlayedLesson played) {
+        this.played = played;
     }
 
     /// What was wrong, one line for each thing.
@@ -66,46 +61,20 @@ public final class StepsOnStage extends StepAudience {
         return faults;
     }
 
-    /// The cluster at the end of a lesson that stopped early; empty for any other.
-    public String lastState() {
-        return lastState;
+    @Override
+    RunData data() {
+        return played.data();
     }
 
     @Override
-    public void onEnd(Outcome outcome) {
-        if (!outcome.broken().isEmpty()) {
-            Snapshot now = player.now();
-            lastState =
-                    Stream.of(
-                                    now.nodes(),
-                                    now.partitions(),
-                                    now.clients(),
-                                    now.activity(),
-                                    now.messages())
-                            .<Object>flatMap(
-                                    all -> all.stream().skip(Math.max(0, all.size() - LINES_MAX)))
-                            .map(String::valueOf)
-                            .collect(Collectors.joining("\n"));
-        }
+    List<String> clients() {
+        return played.now().clients().stream().map(Snapshot.ClientView::name).toList();
     }
 
     @Override
     public void onStepDone(String number, Step step, Snapshot snapshot) {
         LessonMoment moment = moment(number, step.explanation(), "", List.of(), List.of());
-        // As for a student, time stands still. A closed client is forgotten after some seconds,
-        // and on a busy computer looking takes that long.
-        var clock = player.run().cluster().clock();
-        boolean pauses = !clock.isPaused();
-        if (pauses) {
-            clock.pause();
-        }
-        try {
-            faults.addAll(Fx.on(() -> look(moment, snapshot)));
-        } finally {
-            if (pauses) {
-                clock.resume();
-            }
-        }
+        faults.addAll(played.whilePaused(() -> Fx.on(() -> look(moment, snapshot))));
     }
 
     private List<String> look(LessonMoment moment, Snapshot snapshot) {
@@ -113,7 +82,7 @@ public final class StepsOnStage extends StepAudience {
             screen = new LessonScreen(1_280, 720);
         }
         List<String> found = new ArrayList<>();
-        screen.show(player.lesson(), moment, snapshot, RecordContents.NONE);
+        screen.show(played.lesson(), moment, snapshot, RecordContents.NONE);
         for (Box size : SIZES) {
             screen.resize((int) size.width(), (int) size.height());
             if (screen.stage().getScene() == null) {
@@ -134,7 +103,7 @@ public final class StepsOnStage extends StepAudience {
                     found.add(where + thing + " is not shown, or dimmed");
                 }
             }
-            Set<Term> known = LessonScreen.terms(player.lesson(), moment);
+            Set<Term> known = LessonScreen.terms(played.lesson(), moment);
             if (known != null) {
                 found.addAll(unexplained(drawing, known).stream().map(where::concat).toList());
             }

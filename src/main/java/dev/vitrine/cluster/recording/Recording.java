@@ -20,6 +20,7 @@ import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
 import java.util.function.LongToIntFunction;
+import java.util.function.Predicate;
 
 /// The recording of a run. Every moment of it can be restored.
 ///
@@ -284,6 +285,26 @@ public final class Recording implements AutoCloseable {
     /// Passes on the events between two moments, in order.
     public void events(long fromMoment, long toMoment, Consumer<Event> reader) {
         events.forEach(fromMoment, toMoment, (_, event) -> reader.accept(event));
+    }
+
+    /// A copy with the whole ledger, and only some events and bytes. The caller closes it.
+    public Recording copyOf(Predicate<Event> someEvents, Predicate<CapturedBytes> someBytes) {
+        Recording copy = new Recording();
+        events(
+                0,
+                size(),
+                event -> {
+                    if (someEvents.test(event)) {
+                        copy.add(event);
+                    }
+                });
+        entries(0, entries(), copy::add);
+        bodies(body -> {
+            if (someBytes.test(body)) {
+                copy.restore(body);
+            }
+        });
+        return copy;
     }
 
     void entries(long from, long to, Consumer<LedgerLine> reader) {

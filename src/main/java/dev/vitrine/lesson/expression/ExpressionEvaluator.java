@@ -26,7 +26,7 @@ import java.util.function.ToLongFunction;
 
 /// Computes expressions from the state of one moment. Asked again, it gives the same value. Belongs
 /// to one thread.
-public final class ExpressionEvaluator {
+public final class ExpressionEvaluator implements ExpressionValues {
     private final EvaluationInput input;
     private final KnownValues values;
 
@@ -73,6 +73,7 @@ public final class ExpressionEvaluator {
         return value(condition) instanceof Value.Bool(boolean isTrue) && !isTrue;
     }
 
+    @Override
     public Value value(Expression expression) {
         if (isOfBoth && sides != null && expression.type() == Value.Type.TRUTH) {
             return sides.inBoth(expression);

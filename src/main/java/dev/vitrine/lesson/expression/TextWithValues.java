@@ -29,7 +29,7 @@ public final class TextWithValues {
 
     /// @param expressions by their text between the braces
     public static String of(
-            String text, Map<String, ParsedExpression> expressions, ExpressionEvaluator facts) {
+            String text, Map<String, ParsedExpression> expressions, ExpressionValues facts) {
         return unescaped(
                 BRACES.matcher(text)
                         .replaceAll(found -> {

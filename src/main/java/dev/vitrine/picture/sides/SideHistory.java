@@ -37,16 +37,20 @@ public final class SideHistory {
 
     /// Sees each state of a lesson. Call it before the lesson plays.
     public static SideHistory follow(Lesson lesson, RightSide side) {
-        double rate =
-                lesson.actions().stream()
-                        .mapToDouble(each ->
-                                each instanceof Action.StartProducer(var plan)
-                                        ? plan.recordsPerSecond()
-                                        : 0)
-                        .sum();
+        double rate = rateOf(lesson);
         SideHistory history = new SideHistory(side.sides(), side::actions, () -> rate);
         side.follow(history::takeLeft, history::takeRight);
         return history;
+    }
+
+    /// What the producers of a lesson send by themselves in a second.
+    public static double rateOf(Lesson lesson) {
+        return lesson.actions().stream()
+                .mapToDouble(each ->
+                        each instanceof Action.StartProducer(var plan)
+                                ? plan.recordsPerSecond()
+                                : 0)
+                .sum();
     }
 
     private synchronized void takeLeft(Snapshot now) {

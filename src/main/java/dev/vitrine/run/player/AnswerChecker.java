@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /// Finds the right answer to a question in the state after the step.
-final class AnswerChecker {
+public final class AnswerChecker {
     private AnswerChecker() {}
 
     /// @param given the student's answer; empty for no answer
@@ -45,7 +45,7 @@ final class AnswerChecker {
     /// The right answer as text.
     ///
     /// @param right the index of the choice, the number or the broker
-    static String text(Question question, long right) {
+    public static String text(Question question, long right) {
         return switch (question) {
             case Question.OfChoice(String _, var choices) -> choices.get((int) right).text();
             case Question.OfNumber _ -> Long.toString(right);

@@ -1,11 +1,7 @@
 package dev.vitrine.ui.course;
 
 import dev.vitrine.cluster.live.CapturedBytes;
-import dev.vitrine.cluster.live.ClusterConfig;
-import dev.vitrine.cluster.live.EventHub;
-import dev.vitrine.cluster.live.Subscription;
 import dev.vitrine.cluster.recording.Recording;
-import dev.vitrine.engine.event.Event;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Challenge;
 import dev.vitrine.lesson.Diagnosis;
@@ -17,20 +13,18 @@ import dev.vitrine.lesson.ViewDirective;
 import dev.vitrine.lesson.challenge.ChallengeSettings;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.run.player.Audience;
-import dev.vitrine.run.player.Player;
+import dev.vitrine.ui.slide.LiveLesson;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /// Plays a lesson up to the step that its card shows, and records that. Nobody changes a challenge,
 /// and an exercise ends before the student's program starts.
 public final class CardRecorder implements Audience {
-    private static final int EVENTS_MAX = 65_536;
 
     /// Larger batches would take long to read. Their records are squares on the card.
     private static final int BATCH_BYTES_MAX = 16_384;
@@ -40,18 +34,13 @@ public final class CardRecorder implements Audience {
             Pattern.compile(
                     "(Request|Response|Frame|Vote|Follower|MetadataLog|MetadataFollower).*");
 
-    private final Subscription events;
-    private final String step;
+    private final LiveLesson played;
 
-    /// All that has happened, in order. Each adds itself to a recording.
-    private final Queue<Consumer<Recording>> parts = new ConcurrentLinkedQueue<>();
+    /// Null until the last step has ended.
+    private @Nullable Recording card;
 
-    private final Queue<CapturedBytes.Batches> batches = new ConcurrentLinkedQueue<>();
-    private List<Consumer<Recording>> chosen = List.of();
-
-    private CardRecorder(Subscription events, String step) {
-        this.events = events;
-        this.step = step;
+    private CardRecorder(LiveLesson played) {
+        this.played = played;
     }
 
     /// What is played for the card of a lesson. The card shows the result of its last step.
@@ -110,30 +99,11 @@ public final class CardRecorder implements Audience {
 
     /// @return empty if the lesson stops before that step. The caller closes the recording
     public static Optional<Recording> record(Lesson lesson) throws InterruptedException {
-        Lesson played = played(lesson);
-        EventHub hub = new EventHub();
-        try (Subscription events = hub.open(EVENTS_MAX);
-                Player player =
-                        Player.open(played, played.timings(), hub, ClusterConfig::repeatable)) {
-            CardRecorder recorder = new CardRecorder(events, played.stepNumbers().getLast());
-            player.setHurrying(true);
-            player.run()
-                    .workload()
-                    .journal((entry, atMs) -> recorder.parts.add(to -> to.add(entry, atMs)));
-            player.run().cluster().captureBytes(recorder::add);
-            player.play(recorder);
-            return recorder.chosen.isEmpty() || events.isLost()
-                    ? Optional.empty()
-                    : Optional.of(recorder.recording());
+        try (LiveLesson played = LiveLesson.record(played(lesson))) {
+            CardRecorder recorder = new CardRecorder(played);
+            played.play(recorder);
+            return Optional.ofNullable(recorder.card);
         }
-    }
-
-    private Recording recording() {
-        Recording recording = new Recording();
-        chosen.forEach(part -> part.accept(recording));
-        Snapshot end = recording.at(recording.size());
-        batches.stream().filter(each -> isShown(each, end)).forEach(recording::add);
-        return recording;
     }
 
     private static boolean isShown(CapturedBytes.Batches some, Snapshot end) {
@@ -152,21 +122,21 @@ public final class CardRecorder implements Audience {
 
     @Override
     public void onStepDone(String number, Step done, Snapshot snapshot) {
-        events.drain(this::add);
-        if (number.equals(step)) {
-            chosen = List.copyOf(parts);
-        }
-    }
-
-    private void add(Event event) {
-        if (!UNSEEN.matcher(event.getClass().getSimpleName()).matches()) {
-            parts.add(to -> to.add(event));
-        }
-    }
-
-    private void add(CapturedBytes bytes) {
-        if (bytes instanceof CapturedBytes.Batches some && some.bytes().length <= BATCH_BYTES_MAX) {
-            batches.add(some);
+        if (number.equals(played.lesson().stepNumbers().getLast())) {
+            card =
+                    played.whilePaused(() ->
+                            played.recording()
+                                    .copyOf(
+                                            event ->
+                                                    !UNSEEN.matcher(
+                                                                    event.getClass()
+                                                                            .getSimpleName())
+                                                            .matches(),
+                                            bytes ->
+                                                    bytes instanceof CapturedBytes.Batches some
+                                                            && some.bytes().length
+                                                                    <= BATCH_BYTES_MAX
+                                                            && isShown(some, snapshot)));
         }
     }
 }

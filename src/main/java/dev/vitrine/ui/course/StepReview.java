@@ -7,6 +7,7 @@ import dev.vitrine.ui.model.ReviewModel;
 import dev.vitrine.ui.model.StepPage;
 import dev.vitrine.ui.run.RunSpan;
 import dev.vitrine.ui.run.RunView;
+import dev.vitrine.ui.run.StepReplay;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

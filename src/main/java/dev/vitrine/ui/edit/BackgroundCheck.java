@@ -6,7 +6,7 @@ import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Outcome;
 import dev.vitrine.lesson.edit.LessonDocument;
 import dev.vitrine.support.failure.Failures;
-import dev.vitrine.ui.slide.PlayedLesson;
+import dev.vitrine.ui.slide.PlayedSteps;
 
 import javafx.application.Platform;
 
@@ -24,7 +24,7 @@ final class BackgroundCheck implements AutoCloseable {
     private static final long END_MS_MAX = 10_000;
 
     private final LessonDocument document;
-    private final PlayedLesson played;
+    private final PlayedSteps played;
     private final Thread thread;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private volatile @Nullable Outcome outcome;
@@ -34,7 +34,7 @@ final class BackgroundCheck implements AutoCloseable {
     /// @param onChange runs after each step and at the end
     BackgroundCheck(LessonDocument document, @Nullable BackgroundCheck before, Runnable onChange) {
         this.document = document;
-        this.played = new PlayedLesson(document.lesson());
+        this.played = new PlayedSteps(document.lesson());
         CompletableFuture<Void> earlier =
                 before == null ? CompletableFuture.completedFuture(null) : before.ended;
         this.thread =
@@ -84,7 +84,7 @@ final class BackgroundCheck implements AutoCloseable {
         return document;
     }
 
-    PlayedLesson played() {
+    PlayedSteps played() {
         return played;
     }
 

@@ -6,7 +6,7 @@ import dev.vitrine.lesson.edit.EditedFile;
 import dev.vitrine.lesson.edit.LessonDocument;
 import dev.vitrine.lesson.json.LessonFileException;
 import dev.vitrine.support.failure.UserFacingException;
-import dev.vitrine.ui.slide.PlayedLesson;
+import dev.vitrine.ui.slide.PlayedSteps;
 
 import javafx.animation.PauseTransition;
 import javafx.util.Duration;
@@ -49,7 +49,7 @@ final class EditorModel implements AutoCloseable {
     }
 
     /// A run in which a step has ended.
-    Optional<PlayedLesson> played(int step) {
+    Optional<PlayedSteps> played(int step) {
         return Stream.concat(Stream.of(check), Stream.ofNullable(earlier))
                 .map(BackgroundCheck::played)
                 .filter(each ->

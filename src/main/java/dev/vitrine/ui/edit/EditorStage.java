@@ -14,7 +14,7 @@ import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.ui.common.Appearance;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.draw.FontMeasure;
-import dev.vitrine.ui.slide.PlayedLesson;
+import dev.vitrine.ui.slide.PlayedSteps;
 import dev.vitrine.ui.slide.StepPicture;
 import dev.vitrine.ui.theme.Fxml;
 
@@ -79,7 +79,7 @@ final class EditorStage extends BorderPane {
     private double resolution = 1;
     private List<Object> worded = List.of();
 
-    private record Shown(PlayedLesson run, int step, boolean isResult) {}
+    private record Shown(PlayedSteps run, int step, boolean isResult) {}
 
     EditorStage(EditorModel model) {
         this.model = model;

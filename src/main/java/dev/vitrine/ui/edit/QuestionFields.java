@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.vitrine.lesson.edit.LessonDocument;
 import dev.vitrine.lesson.edit.ProposedQuestions;
 import dev.vitrine.lesson.file.LessonSchema;
-import dev.vitrine.ui.slide.PlayedLesson;
+import dev.vitrine.ui.slide.PlayedSteps;
 
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -174,7 +174,7 @@ final class QuestionFields extends VBox {
     }
 
     void update() {
-        List<PlayedLesson.Result> results = model.check().played().results();
+        List<PlayedSteps.Result> results = model.check().played().results();
         menu.setText(question().isMissingNode() ? say("Add a question") : say("Another question"));
         answer.setText("");
         if (step < results.size()) {

@@ -7,26 +7,27 @@ import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Outcome;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.challenge.ChallengeSettings;
-import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.run.player.Audience;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 /// Writes down the cluster of a challenge as the student gets it, and after the test of the file's
 /// solution.
 public final class ChallengeTranscript implements Audience {
     private final LessonTranscript.Stage stage;
-    private final Supplier<Snapshot> cluster;
+    private final Function<ChallengeSettings, Map<String, String>> cluster;
     private Map<String, String> values = Map.of();
     private @Nullable Figure before;
     private @Nullable Figure solved;
 
-    /// @param cluster gives the present state
-    public ChallengeTranscript(LessonTranscript.Stage stage, Supplier<Snapshot> cluster) {
+    /// @param cluster gives the present values of the settings
+    public ChallengeTranscript(
+            LessonTranscript.Stage stage,
+            Function<ChallengeSettings, Map<String, String>> cluster) {
         this.stage = stage;
         this.cluster = cluster;
     }
@@ -47,7 +48,7 @@ public final class ChallengeTranscript implements Audience {
 
     @Override
     public Map<String, String> awaitChanges(Challenge challenge, ChallengeSettings settings) {
-        values = settings.values(cluster.get());
+        values = cluster.apply(settings);
         before = stage.draw(say("The cluster before your changes"));
         return challenge.solution();
     }

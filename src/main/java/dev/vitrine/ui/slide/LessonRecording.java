@@ -7,7 +7,7 @@ import dev.vitrine.run.LiveRun;
 
 /// Records one cluster of a lesson, so that its steps can be replayed. Create it before the cluster
 /// starts.
-public final class LessonRecording implements AutoCloseable {
+final class LessonRecording implements AutoCloseable {
     /// Events of one step. Beyond this, requests are dropped.
     private static final int EVENTS_MAX = 500_000;
 
@@ -17,27 +17,25 @@ public final class LessonRecording implements AutoCloseable {
     private long dropped;
 
     /// For the cluster.
-    public EventHub hub() {
+    EventHub hub() {
         return hub;
     }
 
     /// Call it before a client starts.
-    public void follow(LiveRun run) {
+    void follow(LiveRun run) {
         run.cluster().captureBytes(recording::add);
         run.workload().journal(recording::add);
     }
 
     /// Adds the events up to now.
-    ///
-    /// @return the number of all events
-    public long catchUp() {
+    Recording upToNow() {
         recording.inOrder(events.dropped() == dropped);
         dropped = events.dropped();
         events.drain(recording::add);
-        return recording.size();
+        return recording;
     }
 
-    public Recording recording() {
+    Recording recording() {
         return recording;
     }
 

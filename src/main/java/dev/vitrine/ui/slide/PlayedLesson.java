@@ -1,215 +1,84 @@
 package dev.vitrine.ui.slide;
 
-import dev.vitrine.cluster.live.ClusterConfig;
-import dev.vitrine.lesson.Action;
-import dev.vitrine.lesson.AnswerResult;
+import dev.vitrine.cluster.tools.CommandOutput;
+import dev.vitrine.lesson.Diagnosis;
 import dev.vitrine.lesson.Guidance;
 import dev.vitrine.lesson.Lesson;
-import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Outcome;
-import dev.vitrine.lesson.ViewDirective;
-import dev.vitrine.lesson.expression.Expression;
-import dev.vitrine.lesson.expression.ExpressionEvaluator;
-import dev.vitrine.lesson.expression.ParsedExpression;
-import dev.vitrine.lesson.expression.TextWithValues;
+import dev.vitrine.lesson.challenge.ChallengeSettings;
 import dev.vitrine.model.projection.snapshot.Snapshot;
-import dev.vitrine.picture.StageLayout;
 import dev.vitrine.picture.scene.ReceivedRecords;
-import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.picture.sides.SideHistory;
-import dev.vitrine.picture.sides.SidesLayout;
+import dev.vitrine.run.RunData;
 import dev.vitrine.run.player.Audience;
-import dev.vitrine.run.player.Player;
-import dev.vitrine.run.player.RightSide;
-import dev.vitrine.run.player.SnapshotFeed;
-import dev.vitrine.ui.course.StepReplay;
 import dev.vitrine.ui.run.RunSpan;
+import dev.vitrine.ui.run.StepReplay;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.OptionalLong;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 
-/// Plays a lesson without a window, and keeps what is needed to draw each step later, also with
-/// other texts. Any thread may read the steps that have ended.
-public final class PlayedLesson implements AutoCloseable {
+/// One run of a lesson without a window, with all that its pictures need. Checks, screenshots,
+/// hand-outs, pages, slides and cards are made from it. [LiveLesson] plays on a cluster; the tests
+/// replay stored runs.
+///
+/// The audience of [#play] calls the other methods, and gets the answers for that point of the run.
+public interface PlayedLesson extends AutoCloseable {
+    /// What a still picture shows.
+    ///
     /// @param right of a second cluster; empty for none
-    /// @param names computes the brokers that references name
-    /// @param values those in the braces of the step's texts
-    public record State(
-            Snapshot left,
-            Snapshot right,
-            RunSpan.Mark mark,
-            ExpressionEvaluator names,
-            Map<String, ParsedExpression> values) {
-        /// A text of the step as students read it.
-        public String filled(String text) {
-            return TextWithValues.of(text, values, names);
-        }
+    /// @param varies whether it differs from run to run
+    /// @param isPast whether the cluster has gone on since
+    record State(Snapshot left, Snapshot right, boolean varies, boolean isPast) {
+        public static final State EMPTY = new State(Snapshot.EMPTY, Snapshot.EMPTY, false, false);
     }
 
-    /// @param answer the right number, broker or index of a choice; empty without a question
-    /// @param isNeedless whether an action was left out because its effect was there already
-    public record Result(
-            State before,
-            State after,
-            ViewDirective.Resolved look,
-            OptionalLong answer,
-            boolean isNeedless) {}
-
-    private final Lesson lesson;
-    private final LessonRecording left = new LessonRecording();
-    private final LessonRecording right = new LessonRecording();
-    private final List<Result> results = new CopyOnWriteArrayList<>();
-    private volatile ReceivedRecords received = ReceivedRecords.NONE;
-    private volatile ReceivedRecords receivedOnRight = ReceivedRecords.NONE;
-    private volatile @Nullable SideHistory sides;
-
-    public PlayedLesson(Lesson lesson) {
-        this.lesson = lesson;
-    }
+    Lesson lesson();
 
     /// Can be called only once.
-    ///
-    /// @param onStep runs on the caller's thread after each step
-    public Outcome play(Runnable onStep) throws InterruptedException {
-        try (SnapshotFeed feed = new SnapshotFeed(left.hub());
-                Player player =
-                        Player.open(
-                                lesson,
-                                lesson.timings(),
-                                left.hub(),
-                                right.hub(),
-                                ClusterConfig::repeatable)) {
-            left.follow(player.run());
-            received = player.run().workload().history()::newest;
-            RightSide side = player.right();
-            if (side != null) {
-                right.follow(side.run());
-                receivedOnRight = side.run().workload().history()::newest;
-                sides = SideHistory.follow(lesson, side);
-            }
-            player.setHurrying(true);
-            return player.play(new Keeper(player, new StillSnapshots(player, feed), onStep));
-        }
+    Outcome play(Audience audience) throws InterruptedException;
+
+    /// The present state of the first cluster, which may not be at rest.
+    Snapshot now();
+
+    /// The state for a picture of a step, as soon as the cluster is at rest.
+    State awaitState(Guidance step);
+
+    /// Stops the cluster's time meanwhile, so that a slow computer causes no timeouts.
+    <T> T whilePaused(Supplier<T> draw);
+
+    RunData data();
+
+    /// Only for a lesson with [#sides].
+    RunData rightData();
+
+    /// Null for a lesson with one cluster.
+    @Nullable SideHistory sides();
+
+    /// Where the movement to a picture ends. What the cluster has done since belongs to the next
+    /// one.
+    RunSpan.Mark markOf(State shown);
+
+    /// The moments from one mark to another, both included.
+    StepReplay.Moments moments(RunSpan span);
+
+    /// The present values of a challenge's settings.
+    Map<String, String> valuesOf(ChallengeSettings settings);
+
+    /// What a command of a diagnosis prints now.
+    List<CommandOutput> outputsOf(Diagnosis.Command command) throws InterruptedException;
+
+    /// What the consumers of the first cluster have received.
+    default ReceivedRecords received() {
+        return (consumer, count, recordsMax) -> data().received(consumer, count, recordsMax);
     }
 
-    private final class Keeper implements Audience {
-        private final Player player;
-        private final StillSnapshots snapshots;
-        private final Runnable onStep;
-        private Snapshot shown = Snapshot.EMPTY;
-        private @Nullable State before;
-        private int begun;
-        private ViewDirective.Resolved look = ViewDirective.Resolved.UNCHANGED;
-        private OptionalLong answer = OptionalLong.empty();
-
-        Keeper(Player player, StillSnapshots snapshots, Runnable onStep) {
-            this.player = player;
-            this.snapshots = snapshots;
-            this.onStep = onStep;
-        }
-
-        @Override
-        public void onReady() {
-            shown = snapshots.next(snapshots.varies(Guidance.NONE));
-        }
-
-        @Override
-        public void onLook(ViewDirective.Resolved directive) {
-            look = directive;
-            begun = 0;
-            answer = OptionalLong.empty();
-            ExpressionEvaluator now = player.values();
-            before = state(now, values(now));
-        }
-
-        @Override
-        public void onAction(String words) {
-            begun++;
-        }
-
-        @Override
-        public void onVerdict(AnswerResult verdict) {
-            answer = OptionalLong.of(verdict.right());
-        }
-
-        @Override
-        public void onStepDone(String number, Step step, Snapshot snapshot) {
-            ExpressionEvaluator now = player.values();
-            Map<String, ParsedExpression> values = values(now);
-            shown = snapshots.next(snapshots.varies(step.guidance()));
-            results.add(
-                    new Result(
-                            Objects.requireNonNull(before),
-                            state(now, values),
-                            look,
-                            answer,
-                            begun
-                                    < step.actions().stream()
-                                            .filter(each -> !(each instanceof Action.Settle))
-                                            .count()));
-            onStep.run();
-        }
-
-        private Map<String, ParsedExpression> values(ExpressionEvaluator now) {
-            Map<String, ParsedExpression> values =
-                    new HashMap<>(lesson.allSteps().get(results.size()).guidance().values());
-            values.replaceAll((_, each) ->
-                    new ParsedExpression(
-                            new Expression.Constant(
-                                    now.value(each.expression()), each.expression().type())));
-            return values;
-        }
-
-        private State state(ExpressionEvaluator names, Map<String, ParsedExpression> values) {
-            Snapshot other = snapshots.onRight();
-            return new State(
-                    shown,
-                    other,
-                    new RunSpan.Mark(
-                            Math.max(shown.atMs(), other.atMs()),
-                            Math.min(left.catchUp(), shown.counters().events()),
-                            List.of(),
-                            Math.min(right.catchUp(), other.counters().events())),
-                    names,
-                    values);
-        }
-    }
-
-    public Lesson lesson() {
-        return lesson;
-    }
-
-    /// Those of the steps that have ended, through all chapters.
-    public List<Result> results() {
-        return Collections.unmodifiableList(results);
-    }
-
-    /// The moments from one state to another, both included.
-    StepReplay.Moments moments(RunSpan span) {
-        return new StepReplay.Moments(
-                span.read(left.recording()),
-                sides == null ? List.of() : span.onRight().read(right.recording()));
-    }
-
-    /// Gives a layout what the consumers have received.
-    ///
-    /// @return the layout for both clusters; null for a lesson with one
-    @Nullable SidesLayout connect(StageLayout layout, RecordContents onRight) {
-        layout.setReceived(received);
-        SideHistory both = sides;
-        return both == null ? null : new SidesLayout(layout, both, onRight, receivedOnRight);
+    default ReceivedRecords receivedOnRight() {
+        return (consumer, count, recordsMax) -> rightData().received(consumer, count, recordsMax);
     }
 
     @Override
-    public void close() {
-        left.close();
-        right.close();
-    }
+    void close();
 }

@@ -13,7 +13,6 @@ import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawingInput;
 import dev.vitrine.picture.shapes.Ink;
 import dev.vitrine.support.failure.UserFacingException;
-import dev.vitrine.ui.course.StepReplay;
 import dev.vitrine.ui.draw.FontMeasure;
 import dev.vitrine.ui.draw.HeadlessDrawing;
 import dev.vitrine.ui.draw.OffscreenRenderer;
@@ -21,6 +20,7 @@ import dev.vitrine.ui.draw.Picture;
 import dev.vitrine.ui.draw.SvgPainter;
 import dev.vitrine.ui.film.GifFilm;
 import dev.vitrine.ui.run.RunSpan;
+import dev.vitrine.ui.run.StepReplay;
 import dev.vitrine.ui.theme.Theme;
 
 import java.awt.image.BufferedImage;
@@ -37,7 +37,7 @@ import javax.imageio.ImageIO;
 ///
 /// @param lesson may have other texts than the one that was played
 /// @param index of the step, from 0 through all chapters
-public record Slide(PlayedLesson played, Lesson lesson, int index) {
+public record Slide(PlayedSteps played, Lesson lesson, int index) {
     private static final double PNG_SCALE = 2;
     private static final int FRAME_MS = 50;
 
@@ -49,7 +49,7 @@ public record Slide(PlayedLesson played, Lesson lesson, int index) {
     /// @throws UserFacingException if the lesson fails before, or the file cannot be written
     public static void playAndWrite(Lesson lesson, int index, SlideFormat format, Path to)
             throws InterruptedException {
-        try (PlayedLesson played = new PlayedLesson(lesson.upTo(index + 1))) {
+        try (PlayedSteps played = new PlayedSteps(lesson.upTo(index + 1))) {
             Outcome outcome = played.play(() -> {});
             if (!outcome.passed()) {
                 throw new UserFacingException(
@@ -124,7 +124,7 @@ public record Slide(PlayedLesson played, Lesson lesson, int index) {
     }
 
     private void film(double height, OutputStream out) throws IOException {
-        PlayedLesson.Result step = played.results().get(index);
+        PlayedSteps.Result step = played.results().get(index);
         RunSpan span = new RunSpan(step.before().mark(), step.after().mark());
         StepReplay.Moments moments = played.moments(span);
         StepPicture picture = HeadlessDrawing.of(this::picture);

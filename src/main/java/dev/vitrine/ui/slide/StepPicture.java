@@ -21,8 +21,8 @@ import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.picture.shapes.TextMeasure;
 import dev.vitrine.picture.sides.SidesLayout;
 import dev.vitrine.run.RecordedMoment;
-import dev.vitrine.ui.course.StepReplay;
 import dev.vitrine.ui.run.RunSpan;
+import dev.vitrine.ui.run.StepReplay;
 import dev.vitrine.ui.run.StillRecords;
 
 import org.jspecify.annotations.Nullable;
@@ -32,7 +32,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// The stage of one step of a [PlayedLesson], as the lesson view draws it. On the JavaFX thread.
+/// The stage of one step of a [PlayedSteps], as the lesson view draws it. On the JavaFX thread.
 public final class StepPicture implements DrawingSource {
     /// The size of the lesson view's stage on a laptop. Another size can give another arrangement.
     public static final double WIDTH = 1_280;
@@ -42,7 +42,7 @@ public final class StepPicture implements DrawingSource {
     private final StageLayout layout = new StageLayout();
     private final @Nullable SidesLayout sides;
     private final ViewDirective.Resolved look;
-    private final PlayedLesson.State state;
+    private final PlayedSteps.State state;
     private final int index;
     private final boolean isResult;
     private RecordedMoment left;
@@ -52,8 +52,8 @@ public final class StepPicture implements DrawingSource {
 
     /// @param index of the step, from 0 through all chapters
     /// @param isResult false for the moment before the step acts
-    public StepPicture(PlayedLesson played, int index, boolean isResult) {
-        PlayedLesson.Result result = played.results().get(index);
+    public StepPicture(PlayedSteps played, int index, boolean isResult) {
+        PlayedSteps.Result result = played.results().get(index);
         this.index = index;
         this.isResult = isResult;
         look = result.look();
@@ -99,7 +99,7 @@ public final class StepPicture implements DrawingSource {
         layout.setNeeds(StepNeeds.ofStep(lesson, lesson.stepNumbers().get(index)).with(more));
     }
 
-    public PlayedLesson.State state() {
+    public PlayedSteps.State state() {
         return state;
     }
 

@@ -28,7 +28,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /// The snapshots for still pictures of a lesson. They do not depend on how fast the computer is:
 /// the cluster has come to rest, and closed clients stay however long ago they closed. If the texts
@@ -56,9 +55,6 @@ public final class StillSnapshots {
     /// Those of a second cluster; null for none.
     private final @Nullable StillSnapshots right;
 
-    private volatile Snapshot onRight = Snapshot.EMPTY;
-    private boolean isPast;
-
     /// The clients of the lesson, in the order in which they first came. Guarded by this object,
     /// like the fields below.
     private final Map<String, ClientView> clients = new LinkedHashMap<>();
@@ -67,7 +63,7 @@ public final class StillSnapshots {
     private long changedAtMs;
 
     /// @param feed has all events of the player's cluster
-    public StillSnapshots(Player player, SnapshotFeed feed) {
+    StillSnapshots(Player player, SnapshotFeed feed) {
         this(player, player.run(), feed, player.right());
     }
 
@@ -103,14 +99,14 @@ public final class StillSnapshots {
 
     /// Whether the state after a step differs from run to run: the step says so, or a producer
     /// sends by itself.
-    public boolean varies(Guidance step) {
+    private boolean varies(Guidance step) {
         return step.varies() || !workload.sendingProducers().isEmpty();
     }
 
-    /// The state for a picture, as soon as the cluster is at rest. For the player's thread.
-    ///
-    /// @param varies from [#varies]; then the picture shows work in progress
-    public Snapshot next(boolean varies) {
+    /// The state for a picture, as soon as the cluster is at rest. For the player's thread. A state
+    /// that varies shows work in progress.
+    PlayedLesson.State next(Guidance step) {
+        boolean varies = varies(step);
         StepEnd end = player.stepEnd();
         long endMs = end.atMs() + WAIT_MS_MAX / clock.slowdown();
         try {
@@ -122,35 +118,11 @@ public final class StillSnapshots {
             Thread.currentThread().interrupt();
         }
         StepEnd.Moment moment = end.moment();
-        isPast = moment.isPast();
-        if (right != null) {
-            onRight = right.withAllClients(moment.right());
-        }
-        return withAllClients(moment.left());
-    }
-
-    /// Whether the cluster has gone on since the state of the last [#next].
-    public boolean isPast() {
-        return isPast;
-    }
-
-    /// Stops the cluster's time while a picture is drawn, so that a slow computer causes no
-    /// timeouts.
-    public <T> T whilePaused(Supplier<T> draw) {
-        boolean wasPaused = clock.isPaused();
-        clock.pause();
-        try {
-            return draw.get();
-        } finally {
-            if (!wasPaused) {
-                clock.resume();
-            }
-        }
-    }
-
-    /// The state of the second cluster that belongs to the last [#next]; empty for none.
-    public Snapshot onRight() {
-        return onRight;
+        return new PlayedLesson.State(
+                withAllClients(moment.left()),
+                right == null ? Snapshot.EMPTY : right.withAllClients(moment.right()),
+                varies,
+                moment.isPast());
     }
 
     /// The totals of a producer that sends by itself are always a little behind.

@@ -1,2 +1,3 @@
-/// The stage of single steps of a played lesson, for the editor and for slides.
+/// A lesson that is played without a window ([PlayedLesson]), and the stage of its single steps,
+/// for the editor and for slides.
 package dev.vitrine.ui.slide;

@@ -1,9 +1,6 @@
 package dev.vitrine.ui.still;
 
 import dev.vitrine.cluster.tools.CommandOutput;
-import dev.vitrine.cluster.tools.Tool;
-import dev.vitrine.cluster.tools.ToolCommand;
-import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Challenge;
 import dev.vitrine.lesson.CodePage;
 import dev.vitrine.lesson.Diagnosis;
@@ -15,22 +12,17 @@ import dev.vitrine.lesson.challenge.ChallengeSettings;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.picture.shapes.Drawing;
-import dev.vitrine.run.action.CommandRunner;
 import dev.vitrine.run.player.Audience;
-import dev.vitrine.run.player.Player;
-import dev.vitrine.run.player.RightSide;
-import dev.vitrine.run.player.SnapshotFeed;
-import dev.vitrine.ui.course.StepReplay;
 import dev.vitrine.ui.draw.HeadlessDrawing;
 import dev.vitrine.ui.run.RunSpan;
-import dev.vitrine.ui.slide.LessonRecording;
+import dev.vitrine.ui.run.StepReplay;
+import dev.vitrine.ui.slide.PlayedLesson;
 import dev.vitrine.ui.theme.Theme;
 import dev.vitrine.ui.web.LessonPage;
 import dev.vitrine.ui.web.PageFormat;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,13 +36,9 @@ public class LessonFilming extends StillLesson {
     /// Cards need these frames to move to a new layout.
     private static final int LAYOUT_FRAMES = 12;
 
-    /// How long a console consumer waits for more records.
-    private static final int READ_MS = 5_000;
-
-    private final Player player;
+    private final PlayedLesson played;
     private final LessonLibrary library;
-    private final LessonRecording left;
-    private final LessonRecording right;
+
     private final LessonPage page;
     private final LessonFrames frames;
 
@@ -66,27 +54,12 @@ public class LessonFilming extends StillLesson {
     private boolean hasActed;
 
     /// @param next gets all calls, too
-    /// @param feed has all events of the player's cluster
-    /// @param left has the hub of that cluster, and `right` that of a second one
-    public LessonFilming(
-            Audience next,
-            Player player,
-            SnapshotFeed feed,
-            LessonLibrary library,
-            LessonRecording left,
-            LessonRecording right) {
-        super(next, player, feed, library, LAPTOP);
-        this.player = player;
+    public LessonFilming(Audience next, PlayedLesson played, LessonLibrary library) {
+        super(next, played, library, LAPTOP);
+        this.played = played;
         this.library = library;
-        this.left = left;
-        this.right = right;
-        this.page = new LessonPage(player.lesson(), window().model());
-        this.frames = new LessonFrames(window().layout(), player);
-        left.follow(player.run());
-        RightSide side = player.right();
-        if (side != null) {
-            right.follow(side.run());
-        }
+        this.page = new LessonPage(played.lesson(), window().model());
+        this.frames = new LessonFrames(window().layout(), played);
     }
 
     /// Complete when the lesson has ended.
@@ -97,7 +70,7 @@ public class LessonFilming extends StillLesson {
     @Override
     public Map<String, String> awaitChanges(Challenge challenge, ChallengeSettings settings)
             throws InterruptedException {
-        Map<String, String> values = settings.values(player.now());
+        Map<String, String> values = played.valuesOf(settings);
         changeWindow(() -> window().model().challenge().valuesProperty().set(values));
         look(Guidance.NONE);
         take("start");
@@ -117,15 +90,11 @@ public class LessonFilming extends StillLesson {
 
     @Override
     public OptionalLong awaitAnswer(Question question) throws InterruptedException {
-        Diagnosis diagnosis = player.lesson().diagnosis();
+        Diagnosis diagnosis = played.lesson().diagnosis();
         if (diagnosis != null && isHidden()) {
-            CommandRunner commands = player.run().executor().commands();
+
             for (Diagnosis.Command each : diagnosis.commands()) {
-                player.execute(
-                        new Action.Command(endingByItself(each.run()), List.of(), true), true);
-                outputs.put(
-                        each.button(),
-                        commands.takeOutputs().stream().map(CommandOutput::repeatable).toList());
+                outputs.put(each.button(), played.outputsOf(each));
             }
         }
         return super.awaitAnswer(question);
@@ -146,27 +115,17 @@ public class LessonFilming extends StillLesson {
         takeCode(code);
     }
 
-    /// In the window, the student stops a consumer that waits for more records.
-    private static ToolCommand endingByItself(ToolCommand command) {
-        if (command.tool() != Tool.CONSOLE_CONSUMER || command.value("--timeout-ms").isPresent()) {
-            return command;
-        }
-        List<String> arguments = new ArrayList<>(command.arguments());
-        arguments.addAll(List.of("--timeout-ms", Integer.toString(READ_MS)));
-        return new ToolCommand(command.tool(), arguments);
-    }
-
     private boolean isHidden() {
         return askWindow(window().model().diagnosis()::isHidden);
     }
 
     @Override
-    void show(Snapshot snapshot, Snapshot onRight) {
+    void show(PlayedLesson.State state) {
         RunSpan.Mark before = last;
-        RunSpan.Mark now = markOf(snapshot, onRight);
+        RunSpan.Mark now = played.markOf(state);
         last = now;
         if (isHidden()) {
-            page.setDesk(snapshot, outputs);
+            page.setDesk(state.left(), outputs);
             return;
         }
         HeadlessDrawing.run(window()::hidePorts);
@@ -177,7 +136,7 @@ public class LessonFilming extends StillLesson {
             if (before != null && hasActed) {
                 film(new RunSpan(before, now), format);
             }
-            HeadlessDrawing.run(() -> frames.show(snapshot, onRight));
+            HeadlessDrawing.run(() -> frames.show(state.left(), state.right()));
             if (!hasActed) {
                 HeadlessDrawing.run(window().layout()::forgetCause);
             }
@@ -187,29 +146,8 @@ public class LessonFilming extends StillLesson {
         }
     }
 
-    /// A movement ends at the picture that follows it. What the cluster has done since then belongs
-    /// to the next movement.
-    private RunSpan.Mark markOf(Snapshot snapshot, Snapshot onRight) {
-        long events = left.catchUp();
-        long rightEvents = right.catchUp();
-        if (!showsPast()) {
-            long nowMs = player.run().cluster().clock().nowMs();
-            return new RunSpan.Mark(nowMs, events, List.of(), rightEvents);
-        }
-        return new RunSpan.Mark(
-                Math.max(Math.max(snapshot.atMs(), onRight.atMs()), last == null ? 0 : last.ms()),
-                Math.min(events, snapshot.counters().events()),
-                List.of(),
-                Math.min(rightEvents, onRight.counters().events()));
-    }
-
     private void film(RunSpan span, PageFormat format) {
-        StepReplay.Moments moments =
-                new StepReplay.Moments(
-                        span.read(left.recording()),
-                        player.right() == null
-                                ? List.of()
-                                : span.onRight().read(right.recording()));
+        StepReplay.Moments moments = played.moments(span);
         StepReplay replay = HeadlessDrawing.of(() -> frames.replay(span, moments));
         if (format == PageFormat.NARROW) {
             var _ = HeadlessDrawing.of(() -> frames.still(format));

@@ -2,20 +2,18 @@ package dev.vitrine.ui.still;
 
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.picture.scene.ReceivedRecords;
 import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.picture.shapes.Drawing;
-import dev.vitrine.run.LiveRun;
 import dev.vitrine.run.RecordedMoment;
 import dev.vitrine.run.RunData;
-import dev.vitrine.run.player.Player;
-import dev.vitrine.run.player.RightSide;
 import dev.vitrine.ui.course.LessonLayout;
-// thread.
-import dev.vitrine.ui.course.StepReplay;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.film.RunPart;
 import dev.vitrine.ui.run.RunSpan;
+import dev.vitrine.ui.run.StepReplay;
 import dev.vitrine.ui.run.StillRecords;
+import dev.vitrine.ui.slide.PlayedLesson;
 import dev.vitrine.ui.slide.StillSnapshots;
 import dev.vitrine.ui.web.PageFormat;
 
@@ -23,11 +21,14 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /// Draws the stage of a lesson's window frame by frame, with its own time and size. On the JavaFX
+/// thread.
 final class LessonFrames {
 
     private final LessonLayout layout;
+    private final ReceivedRecords received;
     private final Side left;
     private final @Nullable Side right;
     private long frameMs;
@@ -35,17 +36,16 @@ final class LessonFrames {
 
     /// The records of one cluster: those of the present, and those of the replayed moment.
     private static final class Side {
-        final LiveRun run;
+
         final RecordContents present;
         RunData replayed;
 
         /// The clients of the last still picture.
         List<ClientView> clients = List.of();
 
-        Side(LiveRun run) {
-            this.run = run;
-            this.present = StillRecords.of(run::latest);
-            this.replayed = run.latest();
+        Side(Supplier<RunData> data) {
+            this.present = StillRecords.of(data);
+            this.replayed = data.get();
         }
 
         RecordContents past() {
@@ -58,11 +58,11 @@ final class LessonFrames {
         }
     }
 
-    LessonFrames(LessonLayout layout, Player player) {
-        RightSide side = player.right();
+    LessonFrames(LessonLayout layout, PlayedLesson played) {
         this.layout = layout;
-        this.left = new Side(player.run());
-        this.right = side == null ? null : new Side(side.run());
+        this.received = played.received();
+        this.left = new Side(played::data);
+        this.right = played.sides() == null ? null : new Side(played::rightData);
     }
 
     /// Shows the present state.
@@ -94,7 +94,7 @@ final class LessonFrames {
     }
 
     private void readFrom(Function<Side, RecordContents> contents) {
-        layout.setRecords(contents.apply(left), left.run.workload().history()::newest);
+        layout.setRecords(contents.apply(left), received);
         if (right != null) {
             layout.setRightRecords(contents.apply(right));
         }

@@ -2,11 +2,10 @@ package dev.vitrine.ui.still;
 
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.run.player.Audience;
-import dev.vitrine.run.player.Player;
-import dev.vitrine.run.player.SnapshotFeed;
 import dev.vitrine.ui.common.ScaledRoot;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.draw.HeadlessDrawing;
+import dev.vitrine.ui.slide.PlayedLesson;
 import dev.vitrine.ui.theme.Theme;
 
 import java.util.function.Consumer;
@@ -33,12 +32,11 @@ public final class LessonScreenshots extends StillLesson {
     /// @param pictures gets each picture, on the player's thread
     public LessonScreenshots(
             Audience next,
-            Player player,
-            SnapshotFeed feed,
+            PlayedLesson played,
             LessonLibrary library,
             Format format,
             Consumer<Screenshot> pictures) {
-        super(next, player, feed, library, format);
+        super(next, played, library, format);
         this.pictures = pictures;
     }
 

@@ -20,14 +20,12 @@ import dev.vitrine.picture.shapes.DrawingSource;
 import dev.vitrine.picture.shapes.Palette;
 import dev.vitrine.picture.sides.SideHistory;
 import dev.vitrine.picture.sides.SidesLayout;
-import dev.vitrine.run.player.Player;
-import dev.vitrine.run.player.RightSide;
-import dev.vitrine.run.player.SnapshotFeed;
 import dev.vitrine.ui.draw.FontMeasure;
 import dev.vitrine.ui.draw.HeadlessDrawing;
 import dev.vitrine.ui.handout.Figure;
 import dev.vitrine.ui.handout.LessonTranscript;
 import dev.vitrine.ui.run.StillRecords;
+import dev.vitrine.ui.slide.PlayedLesson;
 import dev.vitrine.ui.slide.StillSnapshots;
 import dev.vitrine.ui.theme.Theme;
 
@@ -47,7 +45,7 @@ public final class LessonStage implements LessonTranscript.Stage {
     private static final double[] HEIGHTS = {460, 520, 580, 640, 700, 760, 820};
 
     private final Lesson lesson;
-    private final StillSnapshots snapshots;
+    private final PlayedLesson played;
     private final StageLayout layout = new StageLayout();
 
     /// Null for a lesson with one cluster.
@@ -64,26 +62,25 @@ public final class LessonStage implements LessonTranscript.Stage {
     /// Null before the first step.
     private @Nullable StepNeeds needs;
 
-    /// @param feed has all events of the player's cluster
-    public LessonStage(Player player, SnapshotFeed feed) {
-        this.lesson = player.lesson();
-        this.snapshots = new StillSnapshots(player, feed);
-        List<Term> known = player.lesson().knows();
+    public LessonStage(PlayedLesson played) {
+        this.lesson = played.lesson();
+        this.played = played;
+        List<Term> known = played.lesson().knows();
         this.terms = known == null ? null : EnumSet.noneOf(Term.class);
         if (known != null && terms != null) {
             terms.addAll(known);
         }
-        layout.setContents(StillRecords.of(player.run()::latest));
-        layout.setReceived(player.run().workload().history()::newest);
-        RightSide side = player.right();
+        layout.setContents(StillRecords.of(played::data));
+        layout.setReceived(played.received());
+        SideHistory both = played.sides();
         this.sides =
-                side == null
+                both == null
                         ? null
                         : new SidesLayout(
                                 layout,
-                                SideHistory.follow(lesson, side),
-                                StillRecords.of(side.run()::latest),
-                                side.run().workload().history()::newest);
+                                both,
+                                StillRecords.of(played::rightData),
+                                played.receivedOnRight());
     }
 
     /// A step has begun. Its terms are explained from now on.
@@ -118,9 +115,8 @@ public final class LessonStage implements LessonTranscript.Stage {
 
     @Override
     public Figure draw(String caption) {
-        Snapshot now = snapshots.next(snapshots.varies(guidance));
-        return snapshots.whilePaused(
-                () -> Figure.of(HeadlessDrawing.of(() -> onPaper(now)), caption));
+        PlayedLesson.State now = played.awaitState(guidance);
+        return played.whilePaused(() -> Figure.of(HeadlessDrawing.of(() -> onPaper(now)), caption));
     }
 
     private Drawing drawAt(Snapshot snapshot, Palette palette, double width, double height) {
@@ -145,16 +141,18 @@ public final class LessonStage implements LessonTranscript.Stage {
                         selected,
                         palette);
         FontMeasure measure = new FontMeasure();
-        if (sides != null) {
-            sides.showRight(snapshots.onRight());
-        }
+
         DrawingSource source = sides == null ? layout : sides;
         return StillRecords.settled(() -> source.draw(input, measure));
     }
 
     /// Draws the cluster for paper, where pale texts are hard to read: nothing is dimmed. It takes
     /// the first height at which the contents of records have room; if they never have, the lowest.
-    private Drawing onPaper(Snapshot snapshot) {
+    private Drawing onPaper(PlayedLesson.State state) {
+        Snapshot snapshot = state.left();
+        if (sides != null) {
+            sides.showRight(state.right());
+        }
         Palette palette = Theme.LIGHT.palette();
         for (double height : HEIGHTS) {
             Drawing drawing = drawAt(snapshot, palette, WIDTH, height);

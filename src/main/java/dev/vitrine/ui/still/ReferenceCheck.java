@@ -14,10 +14,9 @@ import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.signs.Dropped;
 import dev.vitrine.picture.words.ShownQuestion;
 import dev.vitrine.run.player.Audience;
-import dev.vitrine.run.player.Player;
-import dev.vitrine.run.player.SnapshotFeed;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.draw.HeadlessDrawing;
+import dev.vitrine.ui.slide.PlayedLesson;
 import dev.vitrine.ui.still.LessonScreenshots.Format;
 import dev.vitrine.ui.theme.Theme;
 
@@ -73,12 +72,11 @@ public final class ReferenceCheck extends StillLesson {
 
     private ReferenceCheck(
             Audience next,
-            Player player,
-            SnapshotFeed feed,
+            PlayedLesson played,
             LessonLibrary library,
             Format format,
             Listener listener) {
-        super(next, player, feed, library, format);
+        super(next, played, library, format);
         this.where =
                 format.isLecture()
                         ? "on a projector"
@@ -89,32 +87,22 @@ public final class ReferenceCheck extends StillLesson {
 
     /// Plays a lesson, and checks it on a small laptop and on a projector.
     ///
-    /// @param feed has all events of the player's cluster
     /// @param library in the language of the lesson
     public static Outcome play(
-            Player player,
-            Audience audience,
-            SnapshotFeed feed,
-            LessonLibrary library,
-            Listener listener)
+            PlayedLesson played, Audience audience, LessonLibrary library, Listener listener)
             throws InterruptedException {
         try (StillLesson projector =
-                new ReferenceCheck(audience, player, feed, library, PROJECTOR, listener)) {
-            return playOnLaptop(player, projector, feed, library, listener);
+                new ReferenceCheck(audience, played, library, PROJECTOR, listener)) {
+            return playOnLaptop(played, projector, library, listener);
         }
     }
 
     /// The same only on the laptop, in half the time.
     public static Outcome playOnLaptop(
-            Player player,
-            Audience audience,
-            SnapshotFeed feed,
-            LessonLibrary library,
-            Listener listener)
+            PlayedLesson played, Audience audience, LessonLibrary library, Listener listener)
             throws InterruptedException {
-        try (StillLesson laptop =
-                new ReferenceCheck(audience, player, feed, library, LAPTOP, listener)) {
-            return player.play(laptop);
+        try (StillLesson laptop = new ReferenceCheck(audience, played, library, LAPTOP, listener)) {
+            return played.play(laptop);
         }
     }
 

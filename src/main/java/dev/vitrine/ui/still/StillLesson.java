@@ -17,15 +17,13 @@ import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.run.player.Audience;
 import dev.vitrine.run.player.ForwardingAudience;
-import dev.vitrine.run.player.Player;
-import dev.vitrine.run.player.SnapshotFeed;
 import dev.vitrine.run.player.Turn;
 import dev.vitrine.ui.course.LessonPlay;
 import dev.vitrine.ui.course.Pacing;
 import dev.vitrine.ui.draw.HeadlessDrawing;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Prompt;
-import dev.vitrine.ui.slide.StillSnapshots;
+import dev.vitrine.ui.slide.PlayedLesson;
 
 import org.jspecify.annotations.Nullable;
 
@@ -53,7 +51,7 @@ public abstract class StillLesson extends ForwardingAudience implements AutoClos
 
     private final Audience next;
     private final boolean isChallenge;
-    private final StillSnapshots snapshots;
+    private final PlayedLesson played;
     private final StillWindow window;
     private final LessonModel model;
 
@@ -66,25 +64,20 @@ public abstract class StillLesson extends ForwardingAudience implements AutoClos
     private @Nullable Step last;
 
     /// The state after the last step, which the next one shows until it acts.
-    private Snapshot shown = Snapshot.EMPTY;
-
-    /// Whether that state differs from run to run.
-    private boolean varies;
+    private PlayedLesson.State shown = PlayedLesson.State.EMPTY;
 
     /// @param next gets all calls, too
-    /// @param feed has all events of the player's cluster
     /// @param library in the language of the lesson
     StillLesson(
             Audience next,
-            Player player,
-            SnapshotFeed feed,
+            PlayedLesson played,
             LessonLibrary library,
             LessonScreenshots.Format format) {
-        Lesson lesson = player.lesson();
+        Lesson lesson = played.lesson();
         this.next = next;
         this.isChallenge = lesson.isChallenge();
-        this.snapshots = new StillSnapshots(player, feed);
-        this.window = HeadlessDrawing.of(() -> new StillWindow(player, library, format));
+        this.played = played;
+        this.window = HeadlessDrawing.of(() -> new StillWindow(played, library, format));
         this.model = window.model();
         this.play =
                 HeadlessDrawing.of(() -> {
@@ -92,7 +85,7 @@ public abstract class StillLesson extends ForwardingAudience implements AutoClos
                     return new LessonPlay(
                             lesson,
                             model,
-                            feed::now,
+                            played::now,
                             this::changeWindow,
                             window::follow,
                             Pacing.NONE);
@@ -106,7 +99,7 @@ public abstract class StillLesson extends ForwardingAudience implements AutoClos
 
     /// The cluster's time waits for the JavaFX thread, which can be busy for seconds.
     final <T> T askWindow(Supplier<T> question) {
-        return snapshots.whilePaused(() -> HeadlessDrawing.of(question));
+        return played.whilePaused(() -> HeadlessDrawing.of(question));
     }
 
     final void changeWindow(Runnable change) {
@@ -122,7 +115,7 @@ public abstract class StillLesson extends ForwardingAudience implements AutoClos
 
     /// The state on the stage.
     final Snapshot shown() {
-        return shown;
+        return shown.left();
     }
 
     final StillWindow window() {
@@ -130,29 +123,21 @@ public abstract class StillLesson extends ForwardingAudience implements AutoClos
     }
 
     /// Puts a state on the stage, before [#lookAt]. On the player's thread.
-    ///
-    /// @param onRight that of a second cluster; empty for none
-    void show(Snapshot snapshot, Snapshot onRight) {
+    void show(PlayedLesson.State state) {
         HeadlessDrawing.run(() -> {
-            window.showRight(onRight);
-            window.show(snapshot, varies);
+            window.showRight(state.right());
+            window.show(state.left(), state.varies());
         });
     }
 
     final void look(Guidance after) {
-        varies = snapshots.varies(after);
-        shown = snapshots.next(varies);
-    }
-
-    /// Whether the cluster has gone on since the state that is shown.
-    final boolean showsPast() {
-        return snapshots.isPast();
+        shown = played.awaitState(after);
     }
 
     final void take(String name) {
         var _ =
-                snapshots.whilePaused(() -> {
-                    show(shown, snapshots.onRight());
+                played.whilePaused(() -> {
+                    show(shown);
                     lookAt(name, window);
                     return name;
                 });

@@ -1,17 +1,15 @@
 package dev.vitrine.ui.still;
 
-import dev.vitrine.cluster.workload.ConsumerHistory;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.ViewDirective;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.picture.scene.ReceivedRecords;
 import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.sides.SideHistory;
-import dev.vitrine.run.player.Player;
-import dev.vitrine.run.player.RightSide;
 import dev.vitrine.support.text.Texts;
 import dev.vitrine.ui.VitrineWindow;
 import dev.vitrine.ui.common.ScaledRoot;
@@ -24,6 +22,7 @@ import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.draw.Picture;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.run.StillRecords;
+import dev.vitrine.ui.slide.PlayedLesson;
 import dev.vitrine.ui.slide.StillSnapshots;
 import dev.vitrine.ui.theme.Theme;
 
@@ -41,11 +40,11 @@ import java.util.Set;
 final class StillWindow implements AutoCloseable {
     private final VitrineWindow window;
     private final RecordContents contents;
-    private final ConsumerHistory history;
+    private final ReceivedRecords history;
     private boolean varies;
 
     /// @param library in the language of the lesson
-    StillWindow(Player player, LessonLibrary library, LessonScreenshots.Format format) {
+    StillWindow(PlayedLesson played, LessonLibrary library, LessonScreenshots.Format format) {
         WindowPreferences preferences = WindowPreferences.none();
         preferences.size(format.width(), format.height());
         preferences.look(format.theme() == Theme.DARK ? Look.DARK : Look.LIGHT);
@@ -54,15 +53,12 @@ final class StillWindow implements AutoCloseable {
         window = new VitrineWindow(StartOptions.ofFreePlay(0), preferences, library);
 
         model().glossaryProperty().set(library.glossary());
-        contents = StillRecords.of(player.run()::latest);
-        history = player.run().workload().history();
-        RightSide side = player.right();
-        if (side != null) {
+        contents = StillRecords.of(played::data);
+        history = played.received();
+        SideHistory sides = played.sides();
+        if (sides != null) {
             window.layout()
-                    .showSides(
-                            SideHistory.follow(player.lesson(), side),
-                            StillRecords.of(side.run()::latest),
-                            side.run().workload().history()::newest);
+                    .showSides(sides, StillRecords.of(played::rightData), played.receivedOnRight());
         }
         window.layout().open();
         if (format.isLecture()) {

@@ -3,7 +3,6 @@ package dev.vitrine.ui.still;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.Sweep;
-import dev.vitrine.cluster.live.ClusterConfig;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.file.LessonLibrary;
@@ -13,11 +12,10 @@ import dev.vitrine.picture.shapes.DrawingInput;
 import dev.vitrine.picture.shapes.DrawingSource;
 import dev.vitrine.picture.shapes.TextMeasure;
 import dev.vitrine.run.player.Audience;
-import dev.vitrine.run.player.Player;
-import dev.vitrine.run.player.SnapshotFeed;
 import dev.vitrine.ui.draw.HeadlessDrawing;
 import dev.vitrine.ui.draw.Picture;
-import dev.vitrine.ui.slide.LessonRecording;
+import dev.vitrine.ui.slide.PlayedLesson;
+import dev.vitrine.ui.slide.StoredLesson.Source;
 import dev.vitrine.ui.theme.Theme;
 import dev.vitrine.ui.web.PageFormat;
 
@@ -32,8 +30,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// Plays the shipped lessons frame by frame, and looks for [MotionFaults]. The frames of each fault
-/// stay in `target/motion`. `-Dlessons=epochs,racks` selects lessons.
+/// Replays the stored lessons frame by frame, and looks for [MotionFaults]. The frames of each
+/// fault stay in `target/motion`. `-Dlessons=epochs,racks` selects lessons.
 @Tag("slow")
 final class LessonMotionTest {
     private static final Path SCENARIOS = Path.of("scenarios");
@@ -64,18 +62,9 @@ final class LessonMotionTest {
         HeadlessDrawing.start();
         Map<String, List<Drawing>> faults = new LinkedHashMap<>();
         MotionFaults measure = new MotionFaults();
-        try (LessonRecording left = new LessonRecording();
-                LessonRecording right = new LessonRecording();
-                SnapshotFeed feed = new SnapshotFeed(left.hub());
-                Player player =
-                        Player.open(
-                                lesson,
-                                lesson.timings(),
-                                left.hub(),
-                                right.hub(),
-                                ClusterConfig::repeatable);
+        try (PlayedLesson played = Source.shipped(lesson.id()).open(library);
                 LessonFilming filming =
-                        new LessonFilming(new Audience() {}, player, feed, library, left, right) {
+                        new LessonFilming(new Audience() {}, played, library) {
                             private String step = "";
 
                             @Override
@@ -94,8 +83,8 @@ final class LessonMotionTest {
                                 }
                             }
                         }) {
-            player.setHurrying(true);
-            assertThat(player.play(filming).broken()).isEmpty();
+
+            assertThat(played.play(filming).broken()).isEmpty();
         }
         return faults;
     }

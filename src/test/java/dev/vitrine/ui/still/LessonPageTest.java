@@ -4,19 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 // `target/pages`.
 
 import dev.vitrine.Sweep;
-import dev.vitrine.cluster.live.ClusterConfig;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.picture.words.ShownQuestion;
 import dev.vitrine.run.player.Audience;
-import dev.vitrine.run.player.Player;
-import dev.vitrine.run.player.SnapshotFeed;
 import dev.vitrine.ui.Fx;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.draw.HeadlessDrawing;
 import dev.vitrine.ui.draw.Picture;
 import dev.vitrine.ui.handout.Sheet;
-import dev.vitrine.ui.slide.LessonRecording;
+import dev.vitrine.ui.slide.PlayedLesson;
+import dev.vitrine.ui.slide.StoredLesson.Source;
 import dev.vitrine.ui.theme.Theme;
 import dev.vitrine.ui.web.Browser;
 import dev.vitrine.ui.web.CourseLinks;
@@ -87,22 +85,17 @@ final class LessonPageTest {
         Fx.on(() -> true);
         LessonLibrary library = new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH);
         Lesson lesson = library.read(library.find(id).orElseThrow());
-        try (LessonRecording left = new LessonRecording();
-                LessonRecording right = new LessonRecording();
-                SnapshotFeed feed = new SnapshotFeed(left.hub());
-                Player player =
-                        Player.open(
-                                lesson, lesson.timings(), left.hub(), ClusterConfig::repeatable);
+        try (PlayedLesson played = Source.shipped(id).open(library);
                 LessonFilming filming =
-                        new LessonFilming(new Audience() {}, player, feed, library, left, right) {
+                        new LessonFilming(new Audience() {}, played, library) {
                             @Override
                             void lookAt(String name, StillWindow window) {
                                 super.lookAt(name, window);
                                 HeadlessDrawing.run(() -> paint(name, window));
                             }
                         }) {
-            player.setHurrying(true);
-            assertThat(player.play(filming).passed()).isTrue();
+
+            assertThat(played.play(filming).passed()).isTrue();
             Sheet sheet = new Sheet(lesson.title(), "en");
             sheet.begin(false);
             return filming.page().write(sheet.end(), CourseLinks.NONE);

@@ -1,7 +1,5 @@
 package dev.vitrine.ui.still;
 
-import dev.vitrine.cluster.live.ClusterConfig;
-import dev.vitrine.cluster.live.EventHub;
 import dev.vitrine.lesson.CodePage;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Reference;
@@ -13,10 +11,11 @@ import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.run.player.Audience;
-import dev.vitrine.run.player.Player;
-import dev.vitrine.run.player.SnapshotFeed;
 import dev.vitrine.ui.draw.HeadlessDrawing;
 import dev.vitrine.ui.draw.Picture;
+import dev.vitrine.ui.slide.LiveLesson;
+import dev.vitrine.ui.slide.PlayedLesson;
+import dev.vitrine.ui.slide.StoredLesson.Source;
 import dev.vitrine.ui.theme.Theme;
 
 import javafx.geometry.BoundingBox;
@@ -79,14 +78,13 @@ final class LessonPictures extends StillLesson {
 
     private final String id;
 
-    private LessonPictures(Player player, SnapshotFeed feed, boolean isLecture) {
+    private LessonPictures(PlayedLesson played, boolean isLecture) {
         super(
                 new Audience() {},
-                player,
-                feed,
+                played,
                 LIBRARY,
                 new LessonScreenshots.Format(1_366, 768, Theme.LIGHT, isLecture));
-        this.id = player.lesson().id();
+        this.id = played.lesson().id();
     }
 
     public static void main(String[] args) throws IOException, InterruptedException {
@@ -115,13 +113,13 @@ final class LessonPictures extends StillLesson {
     }
 
     private static void play(Lesson lesson, boolean isLecture) throws InterruptedException {
-        EventHub hub = new EventHub();
-        try (SnapshotFeed feed = new SnapshotFeed(hub);
-                Player player =
-                        Player.open(lesson, lesson.timings(), hub, ClusterConfig::repeatable);
-                LessonPictures pictures = new LessonPictures(player, feed, isLecture)) {
-            player.setHurrying(true);
-            player.play(pictures);
+        try (PlayedLesson played =
+                        LIBRARY.find(lesson.id()).isPresent()
+                                ? Source.shipped(lesson.id()).open(LIBRARY)
+                                : LiveLesson.start(lesson, lesson.timings());
+                LessonPictures pictures = new LessonPictures(played, isLecture)) {
+
+            played.play(pictures);
         }
     }
 

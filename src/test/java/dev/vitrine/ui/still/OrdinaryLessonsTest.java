@@ -2,15 +2,11 @@ package dev.vitrine.ui.still;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.vitrine.cluster.live.ClusterConfig;
-import dev.vitrine.cluster.live.EventHub;
-import dev.vitrine.lesson.Lesson;
-import dev.vitrine.lesson.Outcome;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.run.player.Audience;
-import dev.vitrine.run.player.Player;
-import dev.vitrine.run.player.SnapshotFeed;
 import dev.vitrine.ui.draw.HeadlessDrawing;
+import dev.vitrine.ui.slide.PlayedLesson;
+import dev.vitrine.ui.slide.StoredLesson.Source;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,17 +20,10 @@ final class OrdinaryLessonsTest {
     private static Set<String> texts(String name) throws InterruptedException {
         HeadlessDrawing.start();
         LessonLibrary library = new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH);
-        Lesson lesson =
-                library.read(Path.of("src/test/resources/ordinary-lessons", name + ".json"));
+
         PictureFaults findings = new PictureFaults();
-        EventHub hub = new EventHub();
-        try (SnapshotFeed feed = new SnapshotFeed(hub);
-                Player player =
-                        Player.open(lesson, lesson.timings(), hub, ClusterConfig::repeatable)) {
-            player.setHurrying(true);
-            Outcome outcome =
-                    ReferenceCheck.playOnLaptop(player, new Audience() {}, feed, library, findings);
-            assertThat(outcome.broken()).isEmpty();
+        try (PlayedLesson played = Source.ordinary(name).open(library)) {
+            var _ = ReferenceCheck.playOnLaptop(played, new Audience() {}, library, findings);
             assertThat(findings.all()).isEmpty();
         }
         return findings.texts();

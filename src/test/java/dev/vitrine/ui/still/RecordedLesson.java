@@ -6,8 +6,7 @@ import dev.vitrine.cluster.recording.RecordingFile;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.run.player.Audience;
-import dev.vitrine.run.player.Player;
-import dev.vitrine.ui.slide.LessonRecording;
+import dev.vitrine.ui.slide.LiveLesson;
 
 import java.nio.file.Path;
 
@@ -18,12 +17,8 @@ public final class RecordedLesson {
     public static void save(Path lessonFile, Path to) throws InterruptedException {
         Lesson lesson =
                 new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH).read(lessonFile);
-        try (LessonRecording run = new LessonRecording();
-                Player player = Player.open(lesson, lesson.timings(), run.hub(), same -> same)) {
-            run.follow(player.run());
-            player.setHurrying(true);
-            assertThat(player.play(new Audience() {}).broken()).isEmpty();
-            run.catchUp();
+        try (LiveLesson run = LiveLesson.record(lesson)) {
+            assertThat(run.play(new Audience() {}).broken()).isEmpty();
             RecordingFile.save(run.recording(), lesson.title(), to);
         }
     }

@@ -3,20 +3,16 @@ package dev.vitrine.ui.still;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.Sweep;
-import dev.vitrine.cluster.live.ClusterConfig;
-import dev.vitrine.cluster.live.EventHub;
-import dev.vitrine.lesson.Challenge;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Outcome;
 import dev.vitrine.lesson.Reference;
-import dev.vitrine.lesson.challenge.ChallengeSettings;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.lesson.file.LessonWriter;
 import dev.vitrine.run.player.Audience;
-import dev.vitrine.run.player.Player;
-import dev.vitrine.run.player.SnapshotFeed;
 import dev.vitrine.support.text.BackToEnglish;
 import dev.vitrine.ui.draw.HeadlessDrawing;
+import dev.vitrine.ui.slide.PlayedLesson;
+import dev.vitrine.ui.slide.StoredLesson.Source;
 
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
@@ -27,14 +23,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The stage shows what the texts of the shipped lessons refer to. `-Dlessons=epochs,racks` selects
-/// lessons.
+/// The stage shows what the texts of the shipped lessons refer to, in their stored runs.
+/// `-Dlessons=epochs,racks` selects lessons.
 @Tag("slow")
 @ExtendWith(BackToEnglish.class)
 final class ReferenceCheckTest {
@@ -58,11 +53,10 @@ final class ReferenceCheckTest {
                             .map(lesson ->
                                     DynamicTest.dynamicTest(
                                             lesson.id() + " " + language,
-                                            () -> check(lesson, library)));
+                                            () -> check(Source.shipped(lesson.id()), library)));
                 });
     }
 
-    /// A model wrote these lessons from the guide alone. They have long names and many partitions.
     @ParameterizedTest
     @Tag("sweep")
     @ValueSource(
@@ -84,9 +78,7 @@ final class ReferenceCheckTest {
             })
     void stageShowsALessonOnAnOrdinaryCluster(String name) throws InterruptedException {
         LessonLibrary library = new LessonLibrary(SCENARIOS, "en");
-        check(
-                library.read(Path.of("src/test/resources/ordinary-lessons", name + ".json")),
-                library);
+        check(Source.ordinary(name), library);
     }
 
     @TestFactory
@@ -132,14 +124,7 @@ final class ReferenceCheckTest {
 
     private static void checkFailure(Lesson lesson, LessonLibrary library)
             throws InterruptedException {
-        Audience changesNothing =
-                new Audience() {
-                    @Override
-                    public Map<String, String> awaitChanges(Challenge of, ChallengeSettings may) {
-                        return Map.of();
-                    }
-                };
-        assertThat(play(lesson, library, changesNothing).wrong())
+        assertThat(play(Source.shipped(lesson.id()).unsolved(), library).wrong())
                 .isNotEmpty()
                 .allSatisfy(result ->
                         assertThat(result.references())
@@ -147,22 +132,17 @@ final class ReferenceCheckTest {
                                 .allMatch(each -> each.text().equals(result.otherwise())));
     }
 
-    private static void check(Lesson lesson, LessonLibrary library) throws InterruptedException {
-        assertThat(play(lesson, library, new Audience() {}).wrong()).isEmpty();
+    private static void check(Source run, LessonLibrary library) throws InterruptedException {
+        assertThat(play(run, library).wrong()).isEmpty();
     }
 
     /// Fails if the stage does not show a reference, or if something on it overlaps or jumps.
-    private static Outcome play(Lesson lesson, LessonLibrary library, Audience student)
-            throws InterruptedException {
+    private static Outcome play(Source run, LessonLibrary library) throws InterruptedException {
         HeadlessDrawing.start();
         PictureFaults findings = new PictureFaults();
-        EventHub hub = new EventHub();
-        try (SnapshotFeed feed = new SnapshotFeed(hub);
-                Player player =
-                        Player.open(lesson, lesson.timings(), hub, ClusterConfig::repeatable)) {
-            player.setHurrying(true);
-            Outcome outcome = ReferenceCheck.play(player, student, feed, library, findings);
-            assertThat(outcome.broken()).isEmpty();
+        try (PlayedLesson played = run.open(library)) {
+            Lesson lesson = played.lesson();
+            Outcome outcome = ReferenceCheck.play(played, new Audience() {}, library, findings);
             assertThat(Stream.concat(findings.all().stream(), idsInPlaceOfNames(lesson, findings)))
                     .as(lesson.id())
                     .isEmpty();

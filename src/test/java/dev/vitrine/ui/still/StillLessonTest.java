@@ -2,15 +2,13 @@ package dev.vitrine.ui.still;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.vitrine.cluster.live.ClusterConfig;
-import dev.vitrine.cluster.live.EventHub;
+import dev.vitrine.Sweep;
 import dev.vitrine.cluster.live.time.DilatableClock;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.run.player.Audience;
-import dev.vitrine.run.player.Player;
-import dev.vitrine.run.player.SnapshotFeed;
 import dev.vitrine.ui.draw.HeadlessDrawing;
+import dev.vitrine.ui.slide.LiveLesson;
 
 import javafx.application.Platform;
 
@@ -24,6 +22,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class StillLessonTest {
 
     /// Otherwise a consumer that is busy for ten seconds can be done before the next step acts.
@@ -32,13 +31,10 @@ final class StillLessonTest {
         HeadlessDrawing.start();
         LessonLibrary library = new LessonLibrary(Path.of("scenarios"), "en");
         Lesson lesson = library.read(Path.of("scenarios", "welcome.json"));
-        EventHub hub = new EventHub();
+
         List<Boolean> wasPaused = new CopyOnWriteArrayList<>();
-        try (SnapshotFeed feed = new SnapshotFeed(hub);
-                Player player =
-                        Player.open(lesson, lesson.timings(), hub, ClusterConfig::repeatable)) {
-            player.setHurrying(true);
-            DilatableClock clock = player.run().cluster().clock();
+        try (LiveLesson played = LiveLesson.start(lesson, lesson.timings())) {
+            DilatableClock clock = played.player().run().cluster().clock();
             Audience keepsJavaFxBusy =
                     new Audience() {
                         @Override
@@ -53,7 +49,7 @@ final class StillLessonTest {
                         }
                     };
 
-            var _ = ReferenceCheck.playOnLaptop(player, keepsJavaFxBusy, feed, library, _ -> {});
+            var _ = ReferenceCheck.playOnLaptop(played, keepsJavaFxBusy, library, _ -> {});
         }
 
         assertThat(wasPaused).containsOnly(true);

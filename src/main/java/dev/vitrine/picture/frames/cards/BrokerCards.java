@@ -4,6 +4,7 @@ import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Term;
 import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.model.projection.snapshot.Subject;
@@ -268,6 +269,9 @@ public final class BrokerCards {
         }
         if (scene.leftOut().hasReplicaOn(node.id(), scene.snapshot())) {
             return say("only other topics");
+        }
+        if (!scene.options().explains(Term.PARTITION)) {
+            return say("empty");
         }
         // Once there are partitions, they may have been moved away from this broker.
         return say(scene.partitions().isEmpty() ? "no partitions yet" : "no partitions");

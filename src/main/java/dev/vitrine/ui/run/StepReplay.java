@@ -1,10 +1,8 @@
-package dev.vitrine.ui.course;
+package dev.vitrine.ui.run;
 
 import dev.vitrine.model.fault.Fault;
 import dev.vitrine.picture.motion.timing.RecordFlow;
 import dev.vitrine.run.RecordedMoment;
-import dev.vitrine.ui.run.RunSpan;
-import dev.vitrine.ui.run.RunView;
 
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +44,7 @@ public final class StepReplay {
     /// @param right those of a second cluster, at the same times; empty for none
     public record Moments(List<RecordedMoment> left, List<RecordedMoment> right) {
         /// @return completes on the JavaFX thread
-        static CompletableFuture<Moments> read(RunSpan span, RunView view) {
+        public static CompletableFuture<Moments> read(RunSpan span, RunView view) {
             RunView second = view.right();
             return view.travel()
                     .read(span)
@@ -70,7 +68,7 @@ public final class StepReplay {
                 long nowMs);
     }
 
-    StepReplay(RunSpan span, Moments both, RunView view, RecordFlow flow) {
+    public StepReplay(RunSpan span, Moments both, RunView view, RecordFlow flow) {
         this(span, both, screenOf(view), flow);
     }
 
@@ -112,7 +110,7 @@ public final class StepReplay {
     }
 
     /// Shows the last moment, with all records at rest.
-    void showResult() {
+    public void showResult() {
         flow.reset();
         show(moments.size() - 1, span.to(), span.to().ms());
     }

@@ -1,0 +1,129 @@
+package dev.vitrine.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+
+import dev.vitrine.Sweep;
+import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.support.text.BackToEnglish;
+import dev.vitrine.support.text.Texts;
+import dev.vitrine.ui.draw.HeadlessDrawing;
+import dev.vitrine.ui.slide.PlayedLesson;
+import dev.vitrine.ui.slide.StoredLesson.Source;
+import dev.vitrine.ui.still.LessonFilming;
+import dev.vitrine.ui.web.Browser;
+import dev.vitrine.ui.web.CourseLinks;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// The hand-outs and pages of the shipped lessons, from their stored runs.
+@Tag("slow")
+@ExtendWith(BackToEnglish.class)
+final class StoredPagesTest {
+    private static LessonLibrary library(String language) {
+        HeadlessDrawing.start();
+        LessonLibrary library = new LessonLibrary(Path.of("scenarios"), language);
+        Texts.use(library.phrases());
+        return library;
+    }
+
+    static Stream<Arguments> lessons() {
+        return new LessonLibrary(Path.of("scenarios"), "en")
+                .ids().stream()
+                        .filter(Sweep::has)
+                        .flatMap(id -> Stream.of(Arguments.of(id, "en"), Arguments.of(id, "de")));
+    }
+
+    private static String handout(String id, String language) throws InterruptedException {
+        LessonLibrary library = library(language);
+        try (PlayedLesson played = Source.shipped(id).open(library)) {
+            LessonSheet.Writer writer =
+                    new LessonSheet(played.lesson(), library, LessonSheet.Content.ANSWERS)
+                            .writer(played);
+            played.play(writer.audience());
+            return writer.page().get();
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("lessons")
+    void handoutHasAnAnswerAndAPictureForEachQuestion(String id, String language)
+            throws InterruptedException {
+        Lesson lesson = library(language).read(Source.shipped(id).file());
+        long questions =
+                lesson.isChallenge() || lesson.diagnosis() != null
+                        ? 1
+                        : lesson.allSteps().stream()
+                                .filter(each -> each.question() != null)
+                                .count();
+
+        String page = handout(id, language);
+
+        assertThat(page).contains("<html lang=\"" + language + "\">").doesNotContain("](");
+        assertThat(Pattern.compile("class=\"right\"").matcher(page).results().count())
+                .isGreaterThanOrEqualTo(questions);
+        assertThat(Pattern.compile("#picture-").matcher(page).results().count())
+                .isGreaterThanOrEqualTo(questions);
+    }
+
+    @Test
+    void handoutHasTheRightAnswersAndTheRecordsAndRepeatsExactly() throws Exception {
+        String page = handout("kill-the-leader", "en");
+
+        JsonNode answers =
+                new ObjectMapper()
+                        .readTree(Path.of("src/test/resources/lessons/answers.json").toFile())
+                        .get("kill-the-leader");
+        assertThat(answers)
+                .isNotEmpty()
+                .allSatisfy(each ->
+                        assertThat(page)
+                                .containsPattern(
+                                        "(?i)class=\"right\">(\\w\\. )?"
+                                                + Pattern.quote(each.asText())));
+        assertThat(page)
+                .contains(">Ann</text>", ">leader</text>")
+                .isEqualTo(handout("kill-the-leader", "en"));
+    }
+
+    @Test
+    void pageHasEachStepAndTheRecordsOnTheirWay(@TempDir Path folder) throws Exception {
+        LessonLibrary library = library("en");
+        Path file = folder.resolve("page.html");
+        try (PlayedLesson played = Source.shipped("kill-the-leader").open(library)) {
+            LessonSheet.Writer handout =
+                    new LessonSheet(played.lesson(), library, LessonSheet.Content.ANSWERS)
+                            .writer(played);
+            try (LessonFilming filming = new LessonFilming(handout.audience(), played, library)) {
+                played.play(filming);
+
+                Files.writeString(
+                        file, filming.page().write(handout.page().get(), CourseLinks.NONE));
+            }
+            String page = Browser.unpacked(file);
+
+            assertThat(
+                            Stream.concat(
+                                            played.lesson().stepNumbers().stream(),
+                                            Stream.of("1.6-ask", "1.6-before", "code"))
+                                    .filter(name -> !page.contains("\"name\":\"" + name + "\"")))
+                    .as("missing moments")
+                    .isEmpty();
+            assertThat(page.contains(">stored<")).as("an answer travels").isTrue();
+        }
+    }
+}
