@@ -2,6 +2,8 @@ package dev.vitrine.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class CompareTest {
     @Test
     void lessonIsMeasuredAlsoWhereItsWaitAndItsFactFail(@TempDir Path folder) throws IOException {

@@ -3,6 +3,7 @@ package dev.vitrine.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.lesson.Diagnosis;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.AnswerSheet;
@@ -30,6 +31,7 @@ import java.util.stream.Stream;
 
 /// `answers --course`, and its table in a spreadsheet.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class CourseCheckTest {
     private static final String LESSON =
             """

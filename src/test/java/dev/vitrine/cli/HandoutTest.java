@@ -2,6 +2,7 @@ package dev.vitrine.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.lesson.Diagnosis;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.LessonReader;
@@ -23,6 +24,7 @@ import java.util.Objects;
 
 /// The command `handout`, with a small lesson.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class HandoutTest {
     private static final String LESSON =
             """

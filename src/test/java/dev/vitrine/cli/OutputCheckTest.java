@@ -3,6 +3,7 @@ package dev.vitrine.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /// No command replaces a file of another kind than it writes.
+@Tag("slow")
 final class OutputCheckTest {
     private final StringWriter err = new StringWriter();
 

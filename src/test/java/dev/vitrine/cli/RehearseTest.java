@@ -2,6 +2,8 @@ package dev.vitrine.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -14,6 +16,7 @@ import java.nio.file.Path;
 
 /// The command `rehearse`, with lessons of one broker and one step.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class RehearseTest {
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();

@@ -2,6 +2,7 @@ package dev.vitrine.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.cluster.recording.Recording;
 import dev.vitrine.cluster.recording.RecordingException;
 import dev.vitrine.cluster.recording.RecordingFile;
@@ -26,6 +27,7 @@ import java.util.function.Predicate;
 /// The window can open a recording of `serve --record`, however the process ended.
 @Timeout(180)
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 class ServeRecordTest {
     @TempDir Path folder;
 

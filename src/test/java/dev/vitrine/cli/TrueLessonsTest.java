@@ -2,6 +2,8 @@ package dev.vitrine.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,6 +19,7 @@ import java.util.regex.Pattern;
 
 /// What the pictures and the check say about lessons that nobody has tuned.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class TrueLessonsTest {
     private static final String SEND = "{'send':{'producer':'shop','records':3}}";
 

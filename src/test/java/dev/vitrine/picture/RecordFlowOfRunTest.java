@@ -26,6 +26,7 @@ import dev.vitrine.ui.draw.FontMeasure;
 import dev.vitrine.ui.run.StillRecords;
 import dev.vitrine.ui.theme.Theme;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -44,6 +45,7 @@ import java.util.regex.Pattern;
 
 /// Draws recorded runs frame by frame at half speed. What the student sees has its cause on the
 /// screen before: a cell appears when the dot that carries its record has arrived.
+@Tag("slow")
 final class RecordFlowOfRunTest {
     private static final Path RUNS = Path.of("src/test/resources/lessons");
     private static final int SLOWDOWN = 2;

@@ -3,6 +3,7 @@ package dev.vitrine.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.cluster.live.ClusterConfig;
 import dev.vitrine.cluster.live.EventHub;
 import dev.vitrine.cluster.live.NodeStatus;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class RunsSideBySideTest {
     private static Action topic(int partitions) {
         return new Action.CreateTopic(new TopicPlan("orders", partitions, 1, List.of(), Map.of()));

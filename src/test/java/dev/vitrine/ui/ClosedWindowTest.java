@@ -2,6 +2,7 @@ package dev.vitrine.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.cluster.live.EventHub;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.ui.common.WindowPreferences;
@@ -10,6 +11,7 @@ import dev.vitrine.ui.course.StartOptions;
 import javafx.scene.Scene;
 import javafx.stage.Stage;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.lang.ref.WeakReference;
@@ -23,6 +25,8 @@ import java.util.logging.StreamHandler;
 
 /// A closed window does no more work, and leaves the memory. Otherwise the tests of the window need
 /// more and more.
+@Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class ClosedWindowTest {
     /// JavaFX forgets the styles of a closed window, and warns for each node that is styled later.
     @Test

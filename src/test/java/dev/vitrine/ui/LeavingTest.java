@@ -2,6 +2,7 @@ package dev.vitrine.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.cluster.live.EventHub;
 import dev.vitrine.cluster.workload.ConsumerPlan;
 import dev.vitrine.cluster.workload.ProducerPlan;
@@ -42,6 +43,7 @@ import java.util.concurrent.TimeUnit;
 /// A cluster ends at once, whatever it and its clients wait for. The next lesson, a restart and the
 /// end of the window all wait for that.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class LeavingTest {
     private static final Duration LEAVE_MAX = Duration.ofSeconds(2);
     private static final LessonLibrary SHIPPED =

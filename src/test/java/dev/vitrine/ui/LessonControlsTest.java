@@ -16,6 +16,7 @@ import dev.vitrine.ui.model.LessonModel;
 
 import javafx.scene.control.Labeled;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 
 /// The controls of the lesson view, without a cluster.
+@Tag("slow")
 final class LessonControlsTest {
     private static final LessonLibrary LESSONS =
             new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH);

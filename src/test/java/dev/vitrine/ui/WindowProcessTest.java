@@ -3,6 +3,7 @@ package dev.vitrine.ui;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.Main;
+import dev.vitrine.Sweep;
 
 import javafx.animation.AnimationTimer;
 import javafx.application.Platform;
@@ -29,6 +30,7 @@ import java.util.stream.Stream;
 
 /// How the window's process begins and ends when something goes wrong.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class WindowProcessTest {
     private static final String IN_A_FRAME = "in a frame";
 

@@ -3,6 +3,7 @@ package dev.vitrine.classroom.exercise;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.LessonReader;
 
@@ -26,6 +27,7 @@ import java.util.concurrent.TimeUnit;
 /// Programs that are no solution at all get a clear verdict, and leave no process.
 @Tag("slow")
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the programs are lines for sh")
+@Tag(Sweep.ONLY_WHOLE)
 final class HopelessProgramsTest {
     private static final Lesson EXERCISE =
             LessonReader.read(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.vitrine.OneClassAtATime;
+import dev.vitrine.Sweep;
 import dev.vitrine.lesson.CodeExample;
 import dev.vitrine.lesson.CodeExample.Kind;
 import dev.vitrine.lesson.Lesson;
@@ -35,6 +36,7 @@ import java.util.concurrent.Future;
 /// [CodeClaims]. `-Dlessons=outbox,no-key` selects lessons.
 @Tag("slow")
 @ExtendWith(OneClassAtATime.class)
+@Tag(Sweep.ONLY_WHOLE)
 final class LessonProgramsTest {
     /// The programs mostly wait.
     private static final ExecutorService RUNS =

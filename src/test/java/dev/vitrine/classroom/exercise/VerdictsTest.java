@@ -34,6 +34,7 @@ import java.util.stream.Stream;
 /// `-Dprograms=REGEX` chooses some, as in `one-bill/.*py`.
 @Tag("slow")
 @ExtendWith(OneClassAtATime.class)
+@Tag(Sweep.ONLY_WHOLE)
 final class VerdictsTest {
     private static final int RUNS = Integer.getInteger("runs", 1);
     private static final int AT_ONCE = Integer.getInteger("atOnce", 8);

@@ -5,6 +5,7 @@ import static dev.vitrine.cluster.clients.LiveCluster.read;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.cluster.workload.ConsumerPlan;
 import dev.vitrine.cluster.workload.ProducerPlan;
 import dev.vitrine.cluster.workload.Workload;
@@ -35,6 +36,7 @@ import java.util.concurrent.TimeUnit;
 /// its links and disks fail.
 @Timeout(180)
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 class TimeAndFaultsTest {
     private static void apply(LiveCluster kafka, String words) throws Exception {
         kafka.cluster.apply(Fault.parse(words)).get(20, TimeUnit.SECONDS);

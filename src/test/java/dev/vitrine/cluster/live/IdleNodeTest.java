@@ -2,6 +2,7 @@ package dev.vitrine.cluster.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.engine.broker.Broker;
 import dev.vitrine.engine.broker.NodeConfig;
 import dev.vitrine.engine.broker.NodeState;
@@ -19,6 +20,7 @@ import java.util.function.Consumer;
 
 /// A node that waits for something takes neither time of the processor nor memory.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 class IdleNodeTest extends WithToys {
     /// Takes one frame and no more, and counts how often it is asked for its deadline until that
     /// comes.

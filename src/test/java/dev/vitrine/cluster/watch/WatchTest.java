@@ -47,6 +47,7 @@ import java.util.stream.Stream;
 
 /// Watches Vitrine's own brokers from outside, and compares that with their events.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class WatchTest {
     private static final Set<String> READING =
             Set.of(

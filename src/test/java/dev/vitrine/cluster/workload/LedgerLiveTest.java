@@ -2,6 +2,7 @@ package dev.vitrine.cluster.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.cluster.clients.LiveCluster;
 import dev.vitrine.cluster.live.Cluster;
 import dev.vitrine.cluster.live.ClusterException;
@@ -35,6 +36,7 @@ import java.util.function.Predicate;
 /// What the ledger says of records in the logs of a real cluster.
 @Timeout(120)
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class LedgerLiveTest {
     private static final int EVENTS_MAX = 200_000;
     private static final Duration LOOK = Duration.ofMillis(50);

@@ -12,6 +12,7 @@ import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.lesson.file.LessonReader;
 import dev.vitrine.lesson.json.LessonFileException;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 
+@Tag("slow")
 final class LessonDocumentTest {
     private static final LessonLibrary LIBRARY = LessonLibrary.shipped(LessonLibrary.ENGLISH);
     private static final String NARRATE = "/chapters/0/steps/0/narrate";

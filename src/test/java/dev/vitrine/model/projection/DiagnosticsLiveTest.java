@@ -2,6 +2,7 @@ package dev.vitrine.model.projection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.cluster.clients.LiveCluster;
 import dev.vitrine.cluster.live.Cluster;
 import dev.vitrine.cluster.live.EventHub;
@@ -43,6 +44,7 @@ import java.util.function.Predicate;
 /// The folds over a real cluster: they read the sentences that the engine really says.
 @Timeout(120)
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class DiagnosticsLiveTest {
     private static final int EVENTS_MAX = 200_000;
 

@@ -3,6 +3,7 @@ package dev.vitrine.model.truth;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.classroom.exercise.ExamplePrograms;
 import dev.vitrine.cluster.live.Cluster;
 import dev.vitrine.cluster.live.ClusterConfig;
@@ -36,6 +37,7 @@ import java.util.stream.Stream;
 /// Real programs make the usual mistakes, all on one cluster. Each gets its finding, and its
 /// corrected twin gets neither that nor any problem.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class MistakesTest {
     private static final long PATIENCE_MS = 1_000 * Long.getLong("patience", 240);
     private static final long LOOK_MS = 200;

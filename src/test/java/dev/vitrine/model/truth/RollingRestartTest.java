@@ -2,6 +2,7 @@ package dev.vitrine.model.truth;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 
 import org.junit.jupiter.api.Tag;
@@ -11,6 +12,7 @@ import java.util.List;
 
 /// A setting that brokers read only at their start restarts them in the order of their numbers.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class RollingRestartTest {
 
     /// Slow requests keep a broker out of the ISR for a while after it is ready.

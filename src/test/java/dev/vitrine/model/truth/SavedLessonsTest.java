@@ -41,6 +41,7 @@ import java.util.stream.LongStream;
 
 /// Free play is saved as a lesson, which must validate and hold. `-Dseeds=1..50` chooses the seeds.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class SavedLessonsTest {
     private static final int ACTIONS = 8;
     private static final int PLAYS = 3;

@@ -9,6 +9,7 @@ import dev.vitrine.ui.Enlarging;
 import dev.vitrine.ui.Fx;
 import dev.vitrine.ui.still.StageMeasure;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,6 +19,7 @@ import java.util.List;
 
 /// No exhibit has [LayoutFaults], at its own size or in a window of any size that is enlarged by as
 /// much as it allows.
+@Tag("slow")
 class ExhibitsFitTest {
     private static final int[][] SIZES = {
         {1_280, 720}, {1_440, 900}, {1_920, 1_080}, {3_840, 2_160}

@@ -14,6 +14,7 @@ import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.ui.still.StageMeasure;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -27,6 +28,7 @@ import java.util.stream.Stream;
 
 /// The grid shows the leaders, owners and lags of any ordinary cluster. Nothing overlaps, and
 /// nothing moves when a broker dies.
+@Tag("slow")
 class RandomClustersTest {
 
     private static final int SEEDS = 60;

@@ -19,6 +19,7 @@ import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.draw.FontMeasure;
 import dev.vitrine.ui.theme.Theme;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -30,6 +31,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /// All zoom levels show the same state, and say what they leave out.
+@Tag("slow")
 class StageLevelsTest {
     private static final double WIDTH = 1_280;
     private static final double HEIGHT = 800;

@@ -3,6 +3,7 @@ package dev.vitrine.run.player;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.cluster.live.ClusterException;
 import dev.vitrine.cluster.live.EventHub;
 import dev.vitrine.cluster.workload.Administrator.Owner;
@@ -28,6 +29,7 @@ import java.util.Objects;
 /// Before the test of a challenge, a student can change what the challenge allows, and nothing
 /// else. During the test, the student can change nothing.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class ChallengeLimitsTest {
     private static final Lesson LESSON =
             LessonReader.read(

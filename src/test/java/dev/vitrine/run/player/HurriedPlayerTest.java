@@ -3,6 +3,7 @@ package dev.vitrine.run.player;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.cluster.live.EventHub;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.LessonReader;
@@ -20,6 +21,7 @@ import java.util.Map;
 /// When the waits of a player skip time.
 @Timeout(120)
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class HurriedPlayerTest {
     private static final long WAIT_MS = 400;
 

@@ -44,6 +44,7 @@ import java.util.stream.Stream;
 ///
 /// Challenges are not among them: their only steps are a test, and nobody acts while it runs.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class KilledBeforehandTest {
     /// Lessons mostly wait, as in `LessonsTest`.
     private static final int AT_ONCE = 6;

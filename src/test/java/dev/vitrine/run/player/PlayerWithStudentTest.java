@@ -2,6 +2,7 @@ package dev.vitrine.run.player;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.cluster.live.EventHub;
 import dev.vitrine.cluster.workload.ConsumerPlan;
 import dev.vitrine.lesson.Action;
@@ -27,6 +28,7 @@ import java.util.stream.Stream;
 /// A student does the actions of a lesson early, twice, or does something else.
 @Timeout(120)
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class PlayerWithStudentTest {
     private static final String KILL =
             """

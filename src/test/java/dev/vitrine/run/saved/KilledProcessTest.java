@@ -2,6 +2,7 @@ package dev.vitrine.run.saved;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.cluster.live.Cluster;
 import dev.vitrine.cluster.workload.Workload;
 
@@ -27,6 +28,7 @@ import java.util.stream.Stream;
 
 /// A process is killed while its cluster runs, or while it saves that cluster.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class KilledProcessTest {
     private static final int RECORDS = 200;
 

@@ -45,6 +45,7 @@ import java.util.stream.Stream;
 /// The lessons in `src/test/resources/pictures` make these clusters.
 @ExtendWith(BackToEnglish.class)
 @Tag(Generated.WRITES)
+@Tag("slow")
 final class TermPicturesTest {
     private static final Path LESSONS = Path.of("src/test/resources/pictures");
     private static final Path RUNS = Path.of("scenarios/pictures");

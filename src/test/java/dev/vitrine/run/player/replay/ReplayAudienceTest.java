@@ -2,6 +2,7 @@ package dev.vitrine.run.player.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.cluster.live.EventHub;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Lesson;
@@ -29,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 
 /// Replays a lesson up to a step, with the user's actions. Then the user continues.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class ReplayAudienceTest {
     /// The step in which the leader dies.
     private static final String KILLED = "1.6";
