@@ -9,6 +9,7 @@ import dev.vitrine.cluster.workload.ledger.Ledger;
 import dev.vitrine.cluster.workload.ledger.ReadRun;
 import dev.vitrine.cluster.workload.ledger.RecordFate;
 import dev.vitrine.cluster.workload.ledger.RecordId;
+import dev.vitrine.cluster.workload.ledger.Score;
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.model.fault.Fault;
 
@@ -44,6 +45,11 @@ record LiveData(LiveRun run) implements RunData {
     @Override
     public Ledger.Report report() {
         return run.workload().ledger().report();
+    }
+
+    @Override
+    public Score score() {
+        return run.workload().ledger().score();
     }
 
     @Override

@@ -11,6 +11,7 @@ import dev.vitrine.cluster.workload.ledger.LedgerPage;
 import dev.vitrine.cluster.workload.ledger.ReadRun;
 import dev.vitrine.cluster.workload.ledger.RecordFate;
 import dev.vitrine.cluster.workload.ledger.RecordId;
+import dev.vitrine.cluster.workload.ledger.Score;
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.model.fault.Fault;
 import dev.vitrine.model.projection.snapshot.Snapshot;
@@ -42,6 +43,11 @@ public record RecordedMoment(RecordedRun run, long ms, Snapshot snapshot, Ledger
     @Override
     public Ledger.Report report() {
         return ledger.report();
+    }
+
+    @Override
+    public Score score() {
+        return ledger.score();
     }
 
     @Override

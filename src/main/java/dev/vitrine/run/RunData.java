@@ -9,6 +9,7 @@ import dev.vitrine.cluster.workload.ledger.Ledger;
 import dev.vitrine.cluster.workload.ledger.ReadRun;
 import dev.vitrine.cluster.workload.ledger.RecordFate;
 import dev.vitrine.cluster.workload.ledger.RecordId;
+import dev.vitrine.cluster.workload.ledger.Score;
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.model.fault.Fault;
 
@@ -34,6 +35,9 @@ public interface RunData {
 
     /// The totals of the ledger.
     Ledger.Report report();
+
+    /// Cheap enough to ask in each frame.
+    Score score();
 
     /// Null when nothing is known.
     @Nullable RecordFate fate(RecordId id);

@@ -9,6 +9,7 @@ import dev.vitrine.cluster.workload.ledger.Ledger;
 import dev.vitrine.cluster.workload.ledger.ReadRun;
 import dev.vitrine.cluster.workload.ledger.RecordFate;
 import dev.vitrine.cluster.workload.ledger.RecordId;
+import dev.vitrine.cluster.workload.ledger.Score;
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.model.fault.Fault;
 
@@ -40,6 +41,11 @@ record WatchedData(WatchedRun run) implements RunData {
     @Override
     public Ledger.Report report() {
         return Ledger.Report.EMPTY;
+    }
+
+    @Override
+    public Score score() {
+        return Score.NONE;
     }
 
     @Override

@@ -18,6 +18,7 @@ record RunFollower(
         Sessions sessions,
         RunIncidents incidents,
         BusyNotice busy,
+        TopBar topBar,
         TimeBar timeBar,
         NewsActions news,
         ViewTabs tabs,
@@ -54,6 +55,7 @@ record RunFollower(
         sessions.observe();
         if (view.isShown()) {
             timeBar.show(view.time(incidents.marks(), incidents.news()));
+            topBar.showScore(view.score());
             news.show();
         }
     }

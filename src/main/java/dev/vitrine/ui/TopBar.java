@@ -2,6 +2,7 @@ package dev.vitrine.ui;
 
 import static dev.vitrine.support.text.Texts.say;
 
+import dev.vitrine.cluster.workload.ledger.Score;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.ui.course.RunTitle;
 import dev.vitrine.ui.model.ClusterStatus;
@@ -12,6 +13,7 @@ import dev.vitrine.ui.panel.AddressButton.Size;
 import dev.vitrine.ui.panel.Chip;
 import dev.vitrine.ui.panel.PanelParts;
 import dev.vitrine.ui.panel.ResponsiveRow;
+import dev.vitrine.ui.panel.ScoreLine;
 import dev.vitrine.ui.run.Undo;
 import dev.vitrine.ui.theme.Fxml;
 import dev.vitrine.ui.theme.Styles;
@@ -32,8 +34,6 @@ import javafx.scene.input.Clipboard;
 import javafx.scene.input.DataFormat;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
-import javafx.scene.text.Text;
-import javafx.scene.text.TextFlow;
 
 import java.util.List;
 import java.util.Map;
@@ -66,10 +66,7 @@ final class TopBar implements RunTitle {
     @FXML private Button undo;
     @FXML private MenuButton problems;
     @FXML private Chip breadcrumb;
-    @FXML private TextFlow controller;
-    @FXML private Text controllerNode;
-    @FXML private Text epochWord;
-    @FXML private Text controllerEpoch;
+    @FXML private ScoreLine score;
     @FXML private AddressButton bootstrap;
     @FXML private MenuItem addBroker;
     @FXML private MenuItem addTopic;
@@ -80,9 +77,7 @@ final class TopBar implements RunTitle {
     @FXML private MenuButton add;
     @FXML private MenuButton look;
 
-    private final Tooltip controllerTip = new Tooltip();
     private ClusterStatus status = ClusterStatus.NOTHING;
-    private boolean controllerAway;
     private Undo.Newest undone = Undo.Newest.NONE;
     private String back = "";
     private Supplier<List<MenuItem>> startingPoints = List::of;
@@ -95,13 +90,11 @@ final class TopBar implements RunTitle {
 
     TopBar() {
         Fxml.load("top-bar.fxml", this);
-        Tooltip.install(controller, controllerTip);
         problems.setOnShowing(
                 _ -> problems.getItems().setAll(troubles().stream().map(this::item).toList()));
         // JavaFX does not open a menu without items.
         problems.getItems().setAll(new MenuItem(""));
         undoes(Undo.Newest.NONE);
-        breadcrumb(() -> say("Free play"));
         show(status);
         row.setSteps(steps());
     }
@@ -110,24 +103,20 @@ final class TopBar implements RunTitle {
     private List<Consumer<Boolean>> steps() {
         return List.of(
                 breadcrumb::brief,
-                taken -> {
-                    PanelParts.show(epochWord, !taken);
-                    PanelParts.show(controllerEpoch, !taken);
-                },
-                taken -> {
-                    controllerAway = taken;
-                    showController();
-                },
                 taken -> bootstrap.size(taken ? Size.PORT : Size.ADDRESS),
                 taken -> problems.setText(worst(taken)),
                 taken -> undo.setText(taken ? say("Undo") : undoText()),
+                taken -> score.size(taken ? ScoreLine.Size.WITHOUT_ZEROS : ScoreLine.Size.WHOLE),
                 taken -> breadcrumb.shrinksTo(taken ? BREADCRUMB_MIN : BREADCRUMB_GOOD),
+                taken -> score.size(taken ? ScoreLine.Size.SHORT : ScoreLine.Size.WITHOUT_ZEROS),
+                taken -> hideScore(taken && !breadcrumb.text().isEmpty()),
                 breadcrumb::away,
                 taken -> bootstrap.size(taken ? Size.SIGN : Size.PORT),
                 taken -> {
                     PanelParts.show(logo, !taken);
                     look.setText(taken ? "" : say("View"));
                 },
+                this::hideScore,
                 taken -> problems.setText(taken ? "! " + troubles().size() : worst(true)),
                 taken -> add.setText(taken ? "+" : say("+  Add")),
                 taken -> undo.setText(taken ? "↩" : say("Undo")),
@@ -139,6 +128,7 @@ final class TopBar implements RunTitle {
     private List<ClusterStatus.Trouble> troubles() {
         return Stream.of(
                         status.violated(),
+                        status.noController(),
                         status.brokersDown(),
                         status.offline(),
                         status.underReplicated(),
@@ -201,8 +191,8 @@ final class TopBar implements RunTitle {
         onAdd(addFault, form);
     }
 
-    private void showController() {
-        PanelParts.show(controller, !controllerAway && !status.controllerEpoch().isEmpty());
+    private void hideScore(boolean isHidden) {
+        score.size(isHidden ? ScoreLine.Size.HIDDEN : ScoreLine.Size.SHORT);
     }
 
     ResponsiveRow row() {
@@ -337,14 +327,14 @@ final class TopBar implements RunTitle {
         status = next;
         PanelParts.show(problems, !troubles().isEmpty());
         problems.setAccessibleText(worst(false));
-        controllerNode.setText(
-                next.controllerNode().isEmpty() ? say("none") : next.controllerNode());
-        controllerEpoch.setText(next.controllerEpoch());
-        controller.setAccessibleText(next.controller());
-        controllerTip.setText(next.controller() + "\n" + say(ClusterStatus.CONTROLLER_MEANS));
         bootstrap.show(next);
-        showController();
         row.fit();
+    }
+
+    void showScore(Score next) {
+        if (score.show(next)) {
+            row.fit();
+        }
     }
 
     /// @param action shows the violations

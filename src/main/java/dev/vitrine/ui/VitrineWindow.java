@@ -70,7 +70,6 @@ import javafx.stage.Stage;
 import org.jspecify.annotations.Nullable;
 
 import java.nio.file.Path;
-import java.time.ZoneId;
 import java.util.function.Consumer;
 
 /// The main window. Creates all parts and connects them; no part knows it. Tests read the fields
@@ -167,7 +166,7 @@ public final class VitrineWindow implements AutoCloseable {
                         sessions::show);
         forks = new Forks(sessions, travel, current, notifications);
         time = new TimeActions(current, travel, commands, notifications, runFiles, forks::fork);
-        timeBar = new TimeBar(time, ZoneId.systemDefault());
+        timeBar = new TimeBar(time);
         films = new Films(timeBar, travel, files, commands, notifications, model, view.layout());
         FaultForms forms = new FaultForms(popovers, model, faults::apply, faults::end);
         bar.onAddFault(forms::links);
@@ -294,6 +293,7 @@ public final class VitrineWindow implements AutoCloseable {
                         sessions,
                         incidents,
                         busy,
+                        bar,
                         timeBar,
                         news,
                         tabs,

@@ -114,7 +114,7 @@ class LessonGoldenTest {
                 720,
                 window -> {
                     window.lesson().leave();
-                    window.bar().breadcrumb(() -> "Free play");
+                    window.bar().breadcrumb(() -> "");
                     window.lessons().show(catalogue());
                     window.course().show();
                 });

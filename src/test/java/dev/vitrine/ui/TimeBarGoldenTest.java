@@ -35,8 +35,7 @@ final class TimeBarGoldenTest {
                             new Run(2, "Run 2, forked from run 1 at 00:23", false)),
                     List.of(new Mark(23_000, "Run 2 was forked here.")),
                     List.of(new Trouble(5_000, 12_000, "kitchen: 5 rebalances in 7.0 s")),
-                    List.of(new Mark(17_000, "Broker 2 now leads orders-0.")),
-                    30_000);
+                    List.of(new Mark(17_000, "Broker 2 now leads orders-0.")));
 
     @Test
     void marksWhereRunsPart() throws IOException {

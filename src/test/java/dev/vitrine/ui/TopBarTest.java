@@ -2,14 +2,20 @@ package dev.vitrine.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.cluster.workload.ledger.Score;
+import dev.vitrine.picture.shapes.NumberFormats;
+import dev.vitrine.support.text.Language;
+import dev.vitrine.support.text.Texts;
 import dev.vitrine.ui.model.ClusterStatus;
 import dev.vitrine.ui.model.ClusterStatus.Trouble;
 import dev.vitrine.ui.panel.PanelStyles;
+import dev.vitrine.ui.run.Undo;
 import dev.vitrine.ui.theme.Theme;
 
 import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.Scene;
+import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
@@ -17,6 +23,7 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import javafx.scene.paint.Color;
+import javafx.scene.text.Text;
 import javafx.stage.Stage;
 
 import org.junit.jupiter.api.Test;
@@ -27,32 +34,33 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 
 /// The bar at the top in every width, with as much to say as there can be.
 class TopBarTest {
-    private static final String FREE_PLAY = "Free play";
+    private static final String FREE_PLAY = "";
+    private static final Score SCORE = new Score(1_132, 1_121, 990, 6, 0);
     private static final String LONG_LESSON =
             "What the coordinator does when a member leaves and comes back";
 
     private static final ClusterStatus WELL =
-            headline(trouble(""), trouble(""), trouble(""), trouble(""), "2", "4");
+            headline(trouble(""), trouble(""), trouble(""), trouble(""), trouble(""));
     private static final ClusterStatus ILL =
             headline(
                     trouble("11 checks violated"),
                     trouble("12 of 16 brokers down"),
                     trouble("1200 under-replicated"),
                     trouble("1000 leaderless"),
-                    "",
-                    "1234");
+                    trouble("no controller"));
 
     private static ClusterStatus headline(
             Trouble violated,
             Trouble down,
             Trouble behind,
             Trouble leaderless,
-            String node,
-            String epoch) {
+            Trouble noController) {
         return new ClusterStatus(
                 violated,
                 down,
@@ -60,8 +68,7 @@ class TopBarTest {
                 leaderless,
                 trouble(""),
                 trouble(""),
-                node,
-                epoch,
+                noController,
                 "127.0.0.1:19092,127.0.0.1:19093");
     }
 
@@ -110,6 +117,7 @@ class TopBarTest {
                         for (String where : List.of(FREE_PLAY, LONG_LESSON)) {
                             TopBar bar = bar(where, status);
                             bar.offerLessons(where.equals(FREE_PLAY));
+                            bar.showScore(SCORE);
                             for (int width = 440; width <= 1_700; width += 20) {
                                 resize(bar, width);
                                 for (String fault : Fitting.faults(bar.row())) {
@@ -123,6 +131,87 @@ class TopBarTest {
         assertThat(faults).isEmpty();
     }
 
+    private static TopBar afterAKill(double width) {
+        TopBar bar =
+                bar(
+                        FREE_PLAY,
+                        headline(
+                                trouble(""),
+                                trouble("1 of 16 brokers down"),
+                                trouble("3 partitions not in sync"),
+                                trouble(""),
+                                trouble("")));
+        bar.offerLessons(true);
+        bar.undoes(new Undo.Newest("Kill (broker 3)", true));
+        bar.showScore(SCORE);
+        resize(bar, width);
+        return bar;
+    }
+
+    private static String score(TopBar bar) {
+        Parent line = (Parent) node(bar, "score");
+        return line.getChildrenUnmodifiable().stream()
+                .filter(each -> each.isVisible() && line.isVisible())
+                .map(each -> ((Text) each).getText().replace(NumberFormats.THIN_SPACE, ' '))
+                .collect(Collectors.joining(" "));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "1366, 1 132 sent · 1 121 stored · 990 read · 6 lost · 0 read twice",
+        "1100, 1 132 sent · 1 121 stored · 990 read · 6 lost",
+        "700, 6 lost",
+        "480, ''"
+    })
+    void theScoreGetsShorterInANarrowWindow(double width, String text) {
+        assertThat(Fx.on(() -> score(afterAKill(width)))).isEqualTo(text);
+    }
+
+    @Test
+    void undoKeepsItsNameBesideTheScoreOnALaptop() {
+        assertThat(Fx.on(() -> ((Button) node(afterAKill(1_366), "undo")).getText()))
+                .isEqualTo("Undo: Kill (broker 3)");
+    }
+
+    @Test
+    void theScoreFitsOnALaptopAfterAChangeOfLanguage() {
+        Fx.on(() -> {
+            TopBar bar = afterAKill(1_366);
+            try {
+                Texts.use(
+                        Language.of(
+                                "de",
+                                Map.of(
+                                        "%s stored",
+                                        "%s gespeichert", "%s read twice", "%s zweimal gelesen")));
+                bar.renew();
+                resize(bar, 1_366);
+
+                assertThat(score(bar)).endsWith("0 zweimal gelesen");
+                assertThat(Fitting.faults(bar.row())).isEmpty();
+            } finally {
+                Texts.use(Language.ENGLISH);
+            }
+            return true;
+        });
+    }
+
+    @Test
+    void countingCausesNoLayoutAndWithoutClientsThereIsNoScore() {
+        Fx.on(() -> {
+            TopBar bar = afterAKill(1_366);
+            resize(bar, 1_366);
+
+            bar.showScore(new Score(4_444, 4_440, 991, 7, 0));
+            assertThat(score(bar)).startsWith("4 444 sent");
+            assertThat(bar.row().isNeedsLayout()).isFalse();
+
+            bar.showScore(Score.NONE);
+            assertThat(visible(bar)).doesNotContain("score", "breadcrumb");
+            return true;
+        });
+    }
+
     @ParameterizedTest
     @ValueSource(doubles = {440, 640, 880, 960, 1_280, 1_920})
     void whatHasNoRoomInTheBarIsInItsMenu(double width) {
@@ -133,6 +222,7 @@ class TopBarTest {
                 .extracting(MenuItem::getText)
                 .containsExactly(
                         "11 checks violated",
+                        "no controller",
                         "12 of 16 brokers down",
                         "1000 leaderless",
                         "1200 under-replicated");
@@ -148,8 +238,7 @@ class TopBarTest {
                         trouble("1 of 3 brokers down"),
                         trouble("2 under-replicated"),
                         trouble(""),
-                        "1",
-                        "4");
+                        trouble(""));
         Fx.on(() -> {
             TopBar bar = bar("What the high watermark waits for", trouble, width);
             Label breadcrumb = (Label) node(bar, "breadcrumb");
@@ -164,6 +253,7 @@ class TopBarTest {
         List<String> shown =
                 Fx.on(() -> {
                     TopBar bar = bar(FREE_PLAY, ILL, 500);
+                    bar.showScore(SCORE);
                     List<String> texts = new ArrayList<>();
                     for (double width : new double[] {500, 1_900, 500, 1_900}) {
                         resize(bar, width);
@@ -171,7 +261,7 @@ class TopBarTest {
                     }
                     return texts;
                 });
-        assertThat(shown.get(1)).isEqualTo(shown.get(3)).contains("logo", "controller");
+        assertThat(shown.get(1)).isEqualTo(shown.get(3)).contains("logo", "score");
         assertThat(shown.get(0))
                 .isEqualTo(shown.get(2))
                 .contains("problems")
@@ -186,7 +276,7 @@ class TopBarTest {
                     TopBar bar = bar(FREE_PLAY, ILL, width);
                     return List.of(((MenuButton) node(bar, "problems")).getText());
                 });
-        assertThat(said).containsExactly("11 violated  +3");
+        assertThat(said).containsExactly("11 violated  +4");
     }
 
     private static String visible(TopBar bar) {

@@ -6,7 +6,7 @@ import java.util.function.Supplier;
 
 /// Where the window says what is running.
 public interface RunTitle {
-    /// @param where gives the title outside lessons, such as `Free play`
+    /// @param where gives the title outside lessons; empty in free play
     void breadcrumb(Supplier<String> where);
 
     void breadcrumbOfLesson(String title);

@@ -240,7 +240,7 @@ public final class Sessions {
     void playFreely(StartingPoint start) {
         lessonModel.leave();
         Path data = start == StartingPoint.EMPTY ? options.data() : null;
-        bar.breadcrumb(() -> data == null ? say("Free play") : say("Cluster in %s", data));
+        bar.breadcrumb(() -> data == null ? "" : say("Cluster in %s", data));
         ClusterSetup setup = start.setup(choice.setup());
         Topology topology = setup.forWindow().topology();
         TimingPreset timings = freePlay;
@@ -262,7 +262,7 @@ public final class Sessions {
     /// Ends the running cluster, and continues one that Vitrine has kept.
     void continueWith(Path folder) {
         lessonModel.leave();
-        bar.breadcrumb(() -> say("Free play"));
+        bar.breadcrumb(() -> "");
         FreePlayStart start = new FreePlayStart(choice.setup(), this::showError);
         replace(
                 hub -> start.continued(folder, hub),
@@ -410,7 +410,7 @@ public final class Sessions {
             @Nullable Origin origin,
             Function<Session, Audience> audience) {
         lessonModel.leave();
-        bar.breadcrumb(() -> say("Free play"));
+        bar.breadcrumb(() -> "");
         ClusterSetup ports = choice.setup();
         EventHub rightHub = new EventHub();
         replace(

@@ -27,8 +27,7 @@ import java.util.stream.Collectors;
 ///   created
 /// @param rebalances `kitchen: 5 rebalances in 30 s`
 /// @param lag `billing falls behind: 12 000 records, growing`
-/// @param controllerNode empty without a controller
-/// @param controllerEpoch of the last known controller; empty before the first
+/// @param noController `no controller`, but not before the first one
 /// @param bootstrap the brokers' addresses for clients, running ones first; empty before the first
 public record ClusterStatus(
         Trouble violated,
@@ -37,14 +36,8 @@ public record ClusterStatus(
         Trouble offline,
         Trouble rebalances,
         Trouble lag,
-        String controllerNode,
-        String controllerEpoch,
+        Trouble noController,
         String bootstrap) {
-    /// Explains the controller in its tooltip.
-    public static final String CONTROLLER_MEANS =
-            english(
-                    "The controller chooses the leader of each partition. Each new controller"
-                            + " starts a new epoch.");
 
     private static final String BEGAN = english("Click to see when it began.");
 
@@ -142,12 +135,6 @@ public record ClusterStatus(
     public static ClusterStatus of(Snapshot snapshot) {
         ClusterCounts counts = ClusterCounts.of(snapshot);
         long violated = snapshot.diagnostics().violated();
-        Observation seen = snapshot.diagnostics().observation();
-        boolean hadController =
-                seen != null
-                        ? snapshot.controller().isKnown()
-                                || (seen.lacksController() && snapshot.controller().epoch() > 0)
-                        : snapshot.controller().epoch() > 0;
         return new ClusterStatus(
                 Trouble.of(
                         violated,
@@ -186,11 +173,22 @@ public record ClusterStatus(
                                         : leaderless(snapshot, counts.leaderless())),
                 Trouble.of(snapshot, Incident.Kind.REBALANCE_LOOP, say("rebalance loop")),
                 Trouble.of(snapshot, Incident.Kind.GROWING_LAG, say("lag grows")),
-                snapshot.controller().isKnown()
-                        ? Integer.toString(snapshot.controller().node())
-                        : "",
-                hadController ? Integer.toString(snapshot.controller().epoch()) : "",
+                noController(snapshot),
                 bootstrap(snapshot.nodes()));
+    }
+
+    private static Trouble noController(Snapshot snapshot) {
+        Observation seen = snapshot.diagnostics().observation();
+        if (snapshot.controller().isKnown()
+                || snapshot.controller().epoch() <= 0
+                || (seen != null && !seen.lacksController())) {
+            return Trouble.NONE;
+        }
+        return new Trouble(
+                        say("no controller"),
+                        say("no controller"),
+                        say("Without an active controller, no partition gets a new leader."))
+                .since(snapshot, Incident.Kind.BROKERS_DOWN);
     }
 
     private static Trouble leaderless(Snapshot snapshot, int partitions) {
@@ -249,13 +247,6 @@ public record ClusterStatus(
                 .sorted((a, b) -> Boolean.compare(b.isUp(), a.isUp()))
                 .map(node -> host + ":" + node.brokerPort())
                 .collect(Collectors.joining(","));
-    }
-
-    /// `controller 3 · epoch 7`.
-    public String controller() {
-        return say(
-                "controller %s · epoch %s",
-                controllerNode.isEmpty() ? say("none") : controllerNode, controllerEpoch);
     }
 
     /// The first address and the number of others: `127.0.0.1:19092 +2`.

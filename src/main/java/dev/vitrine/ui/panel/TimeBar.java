@@ -23,27 +23,22 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import javafx.scene.text.Text;
 
-import java.time.Instant;
-import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 
 /// The time bar: pause, step, speed, and the shown moment of the run.
 ///
 /// ```text
-/// now    pause  speed  step   ────────────────●  00:43    14:32:09  LIVE
-/// then   play   live   fork   ───────●─────────  00:41.8  14:32:07  PAST
+/// now    pause  speed  step   ────────────────●  00:43    LIVE
+/// then   play   live   fork   ───────●─────────  00:41.8  PAST
 /// ```
-///
-/// It also shows the time of day, to compare with a client's log.
 ///
 /// While the past is shown, the buttons for the cluster are replaced by those for the past. The
 /// slider does not move.
 @SuppressWarnings("NullAway.Init")
 public final class TimeBar extends HBox {
-    /// A narrower bar has no room for the time of day and the state.
-    private static final double WHOLE_FROM = 660;
+    /// A narrower bar has no room for the state.
+    private static final double WHOLE_FROM = 600;
 
     /// The speeds that can be chosen, as real seconds per second of the cluster.
     private static final List<Integer> SLOWDOWNS = List.of(1, 2, 5, 10, 20, 50, 100, 1_000);
@@ -99,7 +94,6 @@ public final class TimeBar extends HBox {
     /// @param marks forks of the shown run
     /// @param troubles problems of the shown run
     /// @param news its failovers, rebalances, refusals and losses
-    /// @param dateMs the date at the shown moment; below zero when it is unknown
     public record State(
             boolean paused,
             int slowdown,
@@ -113,8 +107,7 @@ public final class TimeBar extends HBox {
             List<Run> runs,
             List<RunSlider.Mark> marks,
             List<RunSlider.Trouble> troubles,
-            List<RunSlider.Mark> news,
-            long dateMs) {}
+            List<RunSlider.Mark> news) {}
 
     @FXML private HBox ofNow;
     @FXML private Button pause;
@@ -137,21 +130,18 @@ public final class TimeBar extends HBox {
     @FXML private MenuItem film;
     @FXML private MenuItem share;
 
-    /// The shown moment, and its time of day.
+    /// The shown moment.
     @FXML private Text clock;
-
-    @FXML private Text date;
 
     /// Marks a span below the slider.
     @FXML private Region span;
 
     private final Actions actions;
-    private final DateTimeFormatter dates;
     private final Slider slider;
     private State shown =
             new State(
                     true, 0, true, false, true, 0, 0, 0, true, List.of(), List.of(), List.of(),
-                    List.of(), -1);
+                    List.of());
     private long spanFromMs;
     private long spanToMs;
     private Runnable onAnotherRun = () -> {};
@@ -159,9 +149,7 @@ public final class TimeBar extends HBox {
     /// Whether the slider moves with the run, not by the user.
     private boolean following;
 
-    /// @param zone for the time of day
-    public TimeBar(Actions actions, ZoneId zone) {
-        dates = DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT).withZone(zone);
+    public TimeBar(Actions actions) {
         this.actions = actions;
         Fxml.load("time-bar.fxml", this);
         slider = moments.slider();
@@ -177,10 +165,7 @@ public final class TimeBar extends HBox {
         events.setOnAction(event -> actions.exportEvents());
         widthProperty()
                 .map(width -> width.doubleValue() >= WHOLE_FROM)
-                .subscribe(isWide -> {
-                    PanelParts.show(date.getParent(), isWide);
-                    PanelParts.show(state, isWide);
-                });
+                .subscribe(isWide -> PanelParts.show(state, isWide));
         goals();
         pace();
         slider();
@@ -319,9 +304,6 @@ public final class TimeBar extends HBox {
                 NumberFormats.minutes(
                         (now.past() ? now.shownMs() : now.lastMs()) - now.firstMs(),
                         exactly ? 1 : 0));
-        String day = now.dateMs() < 0 ? "" : dates.format(Instant.ofEpochMilli(now.dateMs()));
-        write(date, day);
-
         if (!now.runs().equals(shown.runs()) || now.full() != shown.full()) {
             run.show(now.runs(), now.full(), actions::look);
         }

@@ -3,6 +3,7 @@ package dev.vitrine.ui.run;
 import dev.vitrine.cluster.live.EventHub;
 import dev.vitrine.cluster.recording.Recording;
 import dev.vitrine.cluster.workload.ReceivedRecord;
+import dev.vitrine.cluster.workload.ledger.Score;
 import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.model.fault.Fault;
 import dev.vitrine.model.projection.refusal.Refusal;
@@ -16,6 +17,7 @@ import dev.vitrine.run.LiveRun;
 import dev.vitrine.run.RecordedMoment;
 import dev.vitrine.run.RecordedRun;
 import dev.vitrine.run.Run;
+import dev.vitrine.run.RunData;
 import dev.vitrine.run.WatchedRun;
 import dev.vitrine.run.player.Player;
 import dev.vitrine.run.player.RightSide;
@@ -376,8 +378,12 @@ public final class RunView implements AutoCloseable {
                 travel.branches().runs(),
                 travel.branches().marks(),
                 troubles,
-                news,
-                (travel.isPast() ? model.snapshot().traffic() : traffic).dates().at(shownMs));
+                news);
+    }
+
+    /// Of the shown moment. Two clusters have none, because it would count only the left one.
+    public Score score() {
+        return showsSides.get() ? Score.NONE : travel.data().map(RunData::score).orElse(Score.NONE);
     }
 
     /// Ends the recording of the live run, and shows its last moment. The run may end then.

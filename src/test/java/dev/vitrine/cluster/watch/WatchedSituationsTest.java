@@ -259,7 +259,7 @@ final class WatchedSituationsTest {
             cluster.kill(3, false);
             ClusterStatus bar =
                     ClusterStatus.of(watcher.untilSaid("No active controller answers.*"));
-            assertThat(bar.controller()).matches("controller none · epoch \\d+");
+            assertThat(bar.noController().text()).isEqualTo("no controller");
             cluster.restart(2);
             watcher.untilSaid("An active controller answered again: node [12]");
         }

@@ -80,6 +80,7 @@ final class Claims {
         SentenceClaims.addTo(this);
         SignClaims.addTo(this);
         RecordClaims.addTo(this);
+        ScoreClaims.addTo(this);
         ClusterDetailClaims.addTo(this);
         ClientDetailClaims.addTo(this);
     }

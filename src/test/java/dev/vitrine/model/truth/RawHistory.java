@@ -63,6 +63,8 @@ final class RawHistory {
     /// How often a group has got a record, by the same keys.
     final Map<String, Integer> reads = new HashMap<>();
 
+    final ScoreClaims score = new ScoreClaims();
+
     /// The offset after the last one that a group has got, by keys such as `kitchen orders-0`.
     final Map<String, Long> positions = new HashMap<>();
 

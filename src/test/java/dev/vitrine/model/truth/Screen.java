@@ -47,6 +47,7 @@ final class Screen {
 
     private final FlowLayout flow = new FlowLayout(0);
     private final WindowModel model = new WindowModel();
+    private final SeenRun run;
     private Picture picture = Picture.GRID;
     private String sentence = "";
     private long sentenceMs;
@@ -58,6 +59,7 @@ final class Screen {
     }
 
     Screen(SeenRun run) {
+        this.run = run;
         // The clock of the cache jumps, so that no drawing waits for it.
         AtomicLong nanos = new AtomicLong();
         RecordContents contents =
@@ -104,8 +106,14 @@ final class Screen {
             findings.about(each).forEach(finding -> add(finding, all));
             inspect(each, all);
         }
+        all.addAll(ScoreClaims.statements(run.score()));
         ClusterStatus bar = ClusterStatus.of(now);
-        Stream.of(bar.brokersDown(), bar.underReplicated(), bar.offline(), bar.lag())
+        Stream.of(
+                        bar.noController(),
+                        bar.brokersDown(),
+                        bar.underReplicated(),
+                        bar.offline(),
+                        bar.lag())
                 .filter(each -> !each.text().isEmpty())
                 .forEach(each -> all.add(new Statement("bar", each.text(), List.of())));
         DrawingInput input =

@@ -10,6 +10,7 @@ import dev.vitrine.cluster.workload.ledger.LedgerState;
 import dev.vitrine.cluster.workload.ledger.ReadRun;
 import dev.vitrine.cluster.workload.ledger.RecordFate;
 import dev.vitrine.cluster.workload.ledger.RecordId;
+import dev.vitrine.cluster.workload.ledger.Score;
 import dev.vitrine.engine.event.Event;
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.model.projection.Projector;
@@ -55,6 +56,7 @@ final class SeenRun implements LogPort, ReceivedRecords {
         taken = look.events();
         reports.outsideEvents().forEach(history::take);
         reports.inside().forEach(ledger::apply);
+        reports.inside().forEach(history.score::take);
         Stream.concat(reports.inside().stream(), reports.outside().stream())
                 .forEach(entry -> {
                     history.take(entry);
@@ -70,6 +72,10 @@ final class SeenRun implements LogPort, ReceivedRecords {
             history.troubledAtMs = look.nowMs();
         }
         return new Moment(look, projector.snapshot(), truth);
+    }
+
+    Score score() {
+        return page.score();
     }
 
     /// Of these logs, those that have changed. One that is gone has the value null.

@@ -27,6 +27,13 @@ final class SignClaims {
     private static void ofBar(Claims claims) {
         claims.add(
                 "bar",
+                "no controller",
+                (_, truth) ->
+                        truth.votersThatWork() < 2
+                                || !truth.faults.isEmpty()
+                                || truth.nodes().stream().noneMatch(truth::leadsQuorum));
+        claims.add(
+                "bar",
                 "# of # brokers down",
                 (it, truth) ->
                         truth.nodes().stream().filter(each -> truth.is(each, DOWN)).count()

@@ -62,9 +62,6 @@ final class TextsTest {
     private static final Pattern PART =
             Pattern.compile("^([\\s,;:.·]|so )|\\s$|(?<! v)(?<=[a-z}])%[sd]|%[sd][a-z]");
 
-    /// The top bar's labels. Each stands before a number that has another style.
-    private static final Set<String> LABELS = Set.of("controller ", " · epoch ");
-
     private static final ObjectMapper JSON = new ObjectMapper();
 
     @AfterEach
@@ -166,7 +163,7 @@ final class TextsTest {
     void everyTextIsWhole() throws IOException {
         assertThat(texts().keySet().stream().filter(PART.asPredicate()))
                 .as("texts that continue another one; write the whole sentence as one template")
-                .isSubsetOf(LABELS);
+                .isEmpty();
     }
 
     @ParameterizedTest

@@ -33,14 +33,12 @@ final class WindowModelTest {
         assertThat(well.brokersDown().text()).isEmpty();
         assertThat(well.underReplicated().text()).isEmpty();
         assertThat(well.offline().text()).isEmpty();
-        assertThat(well.controllerNode()).isEqualTo("2");
-        assertThat(well.controllerEpoch()).isEqualTo("4");
+        assertThat(well.noController().text()).isEmpty();
 
         ClusterStatus ill = Canned.showing("failed-over").headlineProperty().get();
         assertThat(ill.brokersDown().text()).isEqualTo("1 of 3 brokers down");
         assertThat(ill.underReplicated().text()).endsWith("partitions not in sync");
-        assertThat(ill.controllerNode()).isEqualTo("3");
-        assertThat(ill.controllerEpoch()).isEqualTo("7");
+        assertThat(ill.noController().text()).isEmpty();
         assertThat(ill.violated().text()).isEmpty();
 
         // Some artists have buttons, which are made on the JavaFX thread.

@@ -462,6 +462,12 @@ public final class Ledger {
         }
     }
 
+    public Score score() {
+        synchronized (lock) {
+            return state.score();
+        }
+    }
+
     public Consumed consumed(String consumer) {
         synchronized (lock) {
             return state.consumed(consumer);

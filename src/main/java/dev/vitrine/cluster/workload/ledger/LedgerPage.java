@@ -16,6 +16,7 @@ import java.util.Map;
 public record LedgerPage(
         String run,
         Ledger.Report report,
+        Score score,
         Map<RecordId, RecordFate> fates,
         Map<LedgerState.Reader, GroupPosition> positions,
         Map<String, List<ReadRun>> reads) {

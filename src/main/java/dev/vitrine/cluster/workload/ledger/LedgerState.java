@@ -44,7 +44,9 @@ public final class LedgerState implements Copyable {
     private final UnconfirmedRecords sightings = new UnconfirmedRecords();
     private final Map<String, Reads> reads = new TreeMap<>();
     private final Map<Reader, LatestReads> positions = new HashMap<>();
+    private final Map<Line, ReadNumbers> readNumbers = new HashMap<>();
     private long allReads;
+    private long repeatedReads;
 
     /// The highest number of a record that was read.
     private final Map<Line, Long> newest = new HashMap<>();
@@ -217,11 +219,15 @@ public final class LedgerState implements Copyable {
             mine.foreign++;
             return;
         }
+        Line ofProducer = new Line(whose, id.producer(), true, null);
+        if (!readNumbers.computeIfAbsent(ofProducer, _ -> new ReadNumbers()).add(id.number())) {
+            repeatedReads++;
+        }
         // The entry's id is equal, but keeping it too would take twice the memory.
         if (mine.times.merge(fate.id(), 1, Integer::sum) > 1) {
             mine.duplicates++;
         } else {
-            mine.late += isLate(new Line(whose, id.producer(), true, null), id) ? 1 : 0;
+            mine.late += isLate(ofProducer, id) ? 1 : 0;
             mine.lateOfKey += isLateOfKey ? 1 : 0;
         }
         mine.inOrder.add(new Read(fate.id(), entry.topic(), entry.partition(), entry.offset()));
@@ -344,6 +350,19 @@ public final class LedgerState implements Copyable {
         return new Report(producers, consumers);
     }
 
+    Score score() {
+        long sent = 0;
+        long stored = 0;
+        long lost = 0;
+        for (ProducerTotals each : totals.values()) {
+            Ledger.Produced produced = each.totals();
+            sent += produced.sent();
+            stored += each.stored();
+            lost += produced.lost();
+        }
+        return new Score(sent, stored, allReads, lost, repeatedReads);
+    }
+
     /// A copy of the current state.
     public LedgerPage page() {
         Map<Reader, GroupPosition> now = new LinkedHashMap<>();
@@ -353,6 +372,7 @@ public final class LedgerState implements Copyable {
         return new LedgerPage(
                 run,
                 report(),
+                score(),
                 Collections.unmodifiableMap(new LinkedHashMap<>(fates)),
                 Collections.unmodifiableMap(now),
                 Collections.unmodifiableMap(runs));

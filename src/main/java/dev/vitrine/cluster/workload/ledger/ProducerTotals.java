@@ -29,6 +29,7 @@ final class ProducerTotals implements Copyable {
     private long sent;
     private long acknowledged;
     private long unconfirmed;
+    private long unconfirmedFound;
     private long failed;
     private long lost;
     private long duplicates;
@@ -64,6 +65,19 @@ final class ProducerTotals implements Copyable {
         standings.merge(now.standing(), 1L, Long::sum);
         lost += now.state() == RecordFate.State.LOST ? 1 : 0;
         duplicates += now.duplicates();
+        if (before != null && !isUnconfirmedFound(before) && isUnconfirmedFound(now)) {
+            unconfirmedFound++;
+        }
+    }
+
+    private static boolean isUnconfirmedFound(RecordFate fate) {
+        return fate.isUnconfirmed() && (fate.copies() > 0 || fate.consumed() > 0);
+    }
+
+    /// See [Score#stored].
+    long stored() {
+        // After an unclean election, an audit may find a record for the second time.
+        return acknowledged - Math.max(0, unconfirmed - unconfirmedFound);
     }
 
     void forgotten(RecordFate fate) {

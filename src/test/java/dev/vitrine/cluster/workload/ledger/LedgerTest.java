@@ -20,6 +20,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 
 final class LedgerTest {
     private final Ledger ledger = new Ledger();
@@ -35,6 +36,7 @@ final class LedgerTest {
         LedgerState account = new LedgerState();
         entries.forEach(account::apply);
         assertThat(account.report()).isEqualTo(ledger.report());
+        assertThat(account.page().score()).isEqualTo(ledger.score());
         assertThat(account.fates()).containsExactlyElementsOf(ledger.fates(fate -> true));
         assertThat(Keyframe.of(account).restore().page()).isEqualTo(account.page());
     }
@@ -48,6 +50,37 @@ final class LedgerTest {
         sent.subList(6, 8).forEach(id -> ledger.failed(id, "TIMEOUT"));
         assertThat(ledger.produced("app")).isEqualTo(new Ledger.Produced(10, 6, 2, 2, 0, 0));
         assertThat(ledger.fate(sent.get(7)).error()).isEqualTo("TIMEOUT");
+    }
+
+    @Test
+    void aRecordIsReadTwiceOnlyWithinOneGroup() {
+        RecordId id = send("app", 2).getFirst();
+        ledger.acknowledged(id, 0, 0);
+        ledger.read("cook1", "kitchen", id, "orders", 0, 0);
+        ledger.read("audit1", "audit", id, "orders", 0, 0);
+        assertThat(ledger.score()).isEqualTo(new Score(2, 1, 2, 0, 0));
+
+        ledger.read("cook2", "kitchen", id, "orders", 0, 0);
+        assertThat(ledger.score()).isEqualTo(new Score(2, 1, 3, 0, 1));
+    }
+
+    @Test
+    void aRecordWithAcksZeroIsStoredWhenItIsFound() {
+        RecordId id = send("app", 1).getFirst();
+        ledger.acknowledged(id, 0, -1);
+        assertThat(ledger.score().stored()).isZero();
+
+        ledger.read("cook1", "kitchen", id, "orders", 0, 0);
+        assertThat(ledger.score().stored()).isOne();
+    }
+
+    @Test
+    void aLongRunStillKnowsWhichTrackedRecordsWereRead() {
+        ReadNumbers numbers = new ReadNumbers();
+        long last = 5L * Ledger.RECORDS_MAX;
+        assertThat(LongStream.rangeClosed(1, last).allMatch(numbers::add)).isTrue();
+        assertThat(LongStream.rangeClosed(last - Ledger.RECORDS_MAX, last).noneMatch(numbers::add))
+                .isTrue();
     }
 
     @Test

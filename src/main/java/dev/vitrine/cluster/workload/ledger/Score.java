@@ -1,0 +1,12 @@
+package dev.vitrine.cluster.workload.ledger;
+
+/// The totals of all clients of this process, also of those that have ended.
+///
+/// @param stored records that a broker has acknowledged, also if they were lost later. One with
+///   acks=0 counts when an audit or a consumer finds it
+/// @param read each record that a consumer got, from any producer
+/// @param readTwice the reads of a record that the same group had got before. Only the records that
+///   the ledger tracks count
+public record Score(long sent, long stored, long read, long lost, long readTwice) {
+    public static final Score NONE = new Score(0, 0, 0, 0, 0);
+}
