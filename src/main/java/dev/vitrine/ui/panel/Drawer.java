@@ -12,6 +12,7 @@ import dev.vitrine.ui.theme.LiveText;
 import dev.vitrine.ui.theme.Theme;
 import dev.vitrine.ui.view.View;
 
+import javafx.application.Platform;
 import javafx.beans.binding.Bindings;
 import javafx.beans.property.ReadOnlyStringProperty;
 import javafx.beans.property.ReadOnlyStringWrapper;
@@ -49,6 +50,7 @@ public final class Drawer extends BorderPane {
 
     private static final double HEIGHT_MIN = 120;
 
+    private static final double WIDTH_MIN = 480;
     private static final double EDGE = 5;
 
     @FXML private ResponsiveRow head;
@@ -76,6 +78,10 @@ public final class Drawer extends BorderPane {
     /// The least height of all that is above it.
     private double others;
 
+    /// The most that the open view has needed since it was opened, so that the stage does not jump
+    /// back and forth. Infinite for a view that fills any height.
+    private double needed = Double.POSITIVE_INFINITY;
+
     private Snapshot snapshot = Snapshot.EMPTY;
     private long nowMs;
 
@@ -85,6 +91,7 @@ public final class Drawer extends BorderPane {
         story = new ActivityPanel(model);
         view = new DrawingView(views.getFirst());
         view.setId("lens");
+        view.setOnDrawn(this::growWithDrawing);
         view.selectionProperty().bindBidirectional(model.selectionProperty());
         model.marksProperty().subscribe(view::setMarks);
         tab(STORY, () -> say("What happened"), () -> say("All events as text"));
@@ -104,6 +111,7 @@ public final class Drawer extends BorderPane {
                 event -> setCursor(!isFolded && event.getY() < EDGE ? Cursor.V_RESIZE : null));
         setOnMouseDragged(event -> {
             if (Cursor.V_RESIZE.equals(getCursor())) {
+                needed = Double.POSITIVE_INFINITY;
                 height(getHeight() - event.getY());
                 onHeight.accept(getPrefHeight());
             }
@@ -175,7 +183,20 @@ public final class Drawer extends BorderPane {
         }
         PanelParts.show(getCenter(), !isFolded);
         shown.set(known);
+        needed =
+                tabView != null && tabView.hasOwnHeight() && !isFolded
+                        ? view.heightAt(Math.max(WIDTH_MIN, getWidth()))
+                        : Double.POSITIVE_INFINITY;
         fit();
+    }
+
+    private void growWithDrawing() {
+        double drawn = view.drawing().height();
+        if (Double.isFinite(needed) && drawn > view.getHeight()) {
+            needed = Math.max(needed, drawn);
+            // A view draws in the layout pass, where a new height may get no layout.
+            Platform.runLater(this::fit);
+        }
     }
 
     public void setFolded(boolean isFolded) {
@@ -247,7 +268,9 @@ public final class Drawer extends BorderPane {
     private void fit() {
         boolean isStory = STORY.equals(shown.get());
         double suitable = isStory ? HEIGHT : Math.max(HEIGHT, room * VIEW_SHARE);
-        double wanted = chosen > 0 ? chosen : Math.round(suitable);
+        double around = snappedTopInset() + getTop().prefHeight(-1) + snappedBottomInset();
+        double wanted =
+                Math.min(chosen > 0 ? chosen : Math.round(suitable), Math.ceil(around + needed));
         double most = room > 0 ? room - others : wanted;
         double height =
                 isFolded

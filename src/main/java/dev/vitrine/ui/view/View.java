@@ -14,6 +14,11 @@ public interface View extends DrawingSource {
     /// What it shows, in a sentence.
     String purpose();
 
+    /// Whether its drawing has a height of its own, so that more room would stay empty.
+    default boolean hasOwnHeight() {
+        return false;
+    }
+
     /// Its controls. They are beside the tabs while the view is shown.
     default List<Node> tools() {
         return List.of();

@@ -81,6 +81,11 @@ public final class WhyView implements View {
     }
 
     @Override
+    public boolean hasOwnHeight() {
+        return true;
+    }
+
+    @Override
     public void onChange(Runnable redraw) {
         this.redraw = redraw;
     }
