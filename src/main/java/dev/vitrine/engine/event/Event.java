@@ -1101,6 +1101,15 @@ public sealed interface Event {
     /// @param name of the client, group, topic or partition; empty for none
     record UserActed(int node, long atMs, UserAction action, String name) implements Event {}
 
+    /// A kept cluster goes on. Its topics and groups get the ordinals that they had, which give
+    /// them their places and colours.
+    ///
+    /// @param topics by their ids
+    /// @param groups by their names
+    record OrdinalsRestored(
+            int node, long atMs, Map<String, Integer> topics, Map<String, Integer> groups)
+            implements Event {}
+
     /// A consumer is told to stop, and is about to leave its group.
     record ConsumerStopping(int node, long atMs, String client) implements Event {}
 

@@ -306,6 +306,10 @@ public final class Projector implements Copyable {
                 clientMetadata.started(e);
             }
             case Event.UserActed e -> {}
+            case Event.OrdinalsRestored e -> {
+                topics.restoreOrdinals(e.topics());
+                runs.restoreOrdinals(e.groups());
+            }
             case Event.ConsumerStopping e -> runs.stopping(e);
             case Event.ClientStopped e -> {
                 clients.stopped(e);

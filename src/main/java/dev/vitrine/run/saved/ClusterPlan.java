@@ -9,6 +9,7 @@ import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Topology;
 import dev.vitrine.lesson.LessonCluster;
 import dev.vitrine.lesson.TimingPreset;
+import dev.vitrine.model.projection.snapshot.Snapshot;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +29,8 @@ public record ClusterPlan(
         Map<String, String> settings,
         TimingPreset timings,
         List<Action> actions,
-        boolean isChanged) {
+        boolean isChanged,
+        Ordinals ordinals) {
     public static ClusterPlan of(Topology topology, TimingPreset timings) {
         Map<String, String> settings = new TreeMap<>(topology.settings());
         settings.keySet().removeIf(Secrets::isSecret);
@@ -39,7 +41,8 @@ public record ClusterPlan(
                 settings,
                 timings,
                 List.of(),
-                false);
+                false,
+                Ordinals.NONE);
     }
 
     /// The cluster, without ports and without a folder.
@@ -94,7 +97,8 @@ public record ClusterPlan(
                 all,
                 timings,
                 List.copyOf(next),
-                isChanged || (isOfUser && !(action instanceof Action.Time)));
+                isChanged || (isOfUser && !(action instanceof Action.Time)),
+                ordinals);
     }
 
     private static void forget(List<Action> actions, String client) {
@@ -121,6 +125,20 @@ public record ClusterPlan(
     }
 
     public ClusterPlan changed() {
-        return new ClusterPlan(brokers, controllers, racks, settings, timings, actions, true);
+        return new ClusterPlan(
+                brokers, controllers, racks, settings, timings, actions, true, ordinals);
+    }
+
+    /// With the places and colours that things have in a snapshot.
+    public ClusterPlan orderedAs(Snapshot now) {
+        return new ClusterPlan(
+                brokers,
+                controllers,
+                racks,
+                settings,
+                timings,
+                actions,
+                isChanged,
+                ordinals.with(now));
     }
 }

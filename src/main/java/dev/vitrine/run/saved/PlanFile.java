@@ -32,6 +32,7 @@ final class PlanFile {
     static final String NAME = "vitrine-cluster.json";
     static final int VERSION = 1;
     static final int BYTES_MAX = 10_000_000;
+    private static final int ORDINAL_MAX = 1_000_000;
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private PlanFile() {}
@@ -45,6 +46,9 @@ final class PlanFile {
                         .put("brokers", plan.brokers())
                         .put("controllers", plan.controllers());
         json.putPOJO("racks", plan.racks()).putPOJO("settings", plan.settings());
+        json.putObject("ordinals")
+                .putPOJO("topics", plan.ordinals().topics())
+                .putPOJO("groups", plan.ordinals().groups());
         ArrayNode actions = json.putArray("actions");
         for (Action each : plan.actions()) {
             actions.add(JSON.readTree(LessonWriter.line(each)));
@@ -97,7 +101,21 @@ final class PlanFile {
                 settings,
                 TimingPreset.called(json.required("timings").asText()),
                 List.copyOf(actions),
-                json.path("changed").asBoolean(true));
+                json.path("changed").asBoolean(true),
+                new Ordinals(ordinals(json, "topics"), ordinals(json, "groups")));
+    }
+
+    /// Older files have none. A wrong one is left out, because it only decides a colour.
+    private static Map<String, Integer> ordinals(JsonNode json, String field) {
+        Map<String, Integer> all = new TreeMap<>();
+        json.path("ordinals")
+                .path(field)
+                .forEachEntry((name, value) -> {
+                    if (value.isInt() && value.asInt() >= 0 && value.asInt() <= ORDINAL_MAX) {
+                        all.put(name, value.asInt());
+                    }
+                });
+        return all;
     }
 
     private static int nodes(JsonNode json, String field) {

@@ -5,11 +5,13 @@ import static dev.vitrine.support.text.Texts.say;
 import dev.vitrine.cluster.live.ClusterConfig;
 import dev.vitrine.cluster.live.ClusterException;
 import dev.vitrine.cluster.live.EventHub;
+import dev.vitrine.engine.event.Event;
 import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.run.ClusterSetup;
 import dev.vitrine.run.saved.ClusterPlan;
 import dev.vitrine.run.saved.KeptCluster;
 import dev.vitrine.run.saved.KeptClusters;
+import dev.vitrine.run.saved.Ordinals;
 import dev.vitrine.ui.run.Session;
 
 import org.jspecify.annotations.Nullable;
@@ -59,7 +61,17 @@ record FreePlayStart(ClusterSetup setup, Consumer<String> warn) {
                 KeptCluster.take(kept),
                 folder -> {
                     ClusterPlan plan = folder.plan();
-                    return open(plan.config(), plan, folder, hub);
+                    Session started = open(plan.config(), plan, folder, hub);
+                    Ordinals ordinals = plan.ordinals();
+                    if (!ordinals.equals(Ordinals.NONE)) {
+                        hub.publish(
+                                new Event.OrdinalsRestored(
+                                        Event.OUTSIDE,
+                                        started.cluster().clock().nowMs(),
+                                        ordinals.topics(),
+                                        ordinals.groups()));
+                    }
+                    return started;
                 });
     }
 

@@ -11,6 +11,7 @@ import dev.vitrine.lesson.Outcome;
 import dev.vitrine.lesson.SideBySide;
 import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.model.projection.refusal.Refusal;
+import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.run.ClusterSetup;
 import dev.vitrine.run.RecordedRun;
@@ -149,7 +150,8 @@ public final class Sessions {
         }
     }
 
-    /// Looks for what the user has done outside the window's controls.
+    /// Looks for what the user has done outside the window's controls, and for new topics and
+    /// groups.
     public void observe() {
         Session running = current.session();
         if (changes != null
@@ -157,6 +159,13 @@ public final class Sessions {
                 && running != null
                 && kept().isPresent()) {
             commands.run(() -> running.changePlan(ClusterPlan::changed));
+        }
+        ClusterPlan plan = running == null ? null : running.plan().orElse(null);
+        if (running != null && plan != null) {
+            Snapshot now = view.now();
+            if (!plan.orderedAs(now).equals(plan)) {
+                commands.run(() -> running.changePlan(newest -> newest.orderedAs(now)));
+            }
         }
     }
 

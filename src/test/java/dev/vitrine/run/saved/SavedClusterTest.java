@@ -79,7 +79,8 @@ final class SavedClusterTest {
                             Map.of("offsets.topic.num.partitions", "1"),
                             TimingPreset.CLASSROOM,
                             List.of(),
-                            true));
+                            true,
+                            Ordinals.NONE));
             kept.setWanted(true);
             return kept.folder();
         }

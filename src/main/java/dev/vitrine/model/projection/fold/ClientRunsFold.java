@@ -74,9 +74,17 @@ public final class ClientRunsFold implements Copyable {
         number(readers, group);
     }
 
+    /// Other readers come after these groups.
+    public void restoreOrdinals(Map<String, Integer> groups) {
+        List<String> seen = List.copyOf(readers.keySet());
+        readers.clear();
+        readers.putAll(groups);
+        seen.forEach(name -> number(readers, name));
+    }
+
     private static void number(Map<String, Integer> numbers, String name) {
-        if (numbers.size() < SnapshotLimits.CLIENTS_MAX) {
-            numbers.putIfAbsent(name, numbers.size());
+        if (numbers.size() < SnapshotLimits.CLIENTS_MAX && !numbers.containsKey(name)) {
+            numbers.put(name, numbers.values().stream().reduce(-1, Math::max) + 1);
         }
     }
 

@@ -56,6 +56,7 @@ public final class TopicsFold implements Copyable {
     private long recordsLost;
     private long leaderChanges;
     private int nextOrdinal;
+    private final Map<String, Integer> restoredOrdinals = new TreeMap<>();
     private List<TopicView> view = List.of();
     private boolean changed;
 
@@ -71,7 +72,11 @@ public final class TopicsFold implements Copyable {
         }
         Topic topic = topics.get(event.topic());
         if (topic == null || !topic.topicId.equals(event.topicId())) {
-            topic = new Topic(event.topic(), event.topicId(), ordinal(event.topic()));
+            topic =
+                    new Topic(
+                            event.topic(),
+                            event.topicId(),
+                            ordinal(event.topic(), event.topicId()));
             topic.configs.putAll(event.configs());
             topics.put(event.topic(), topic);
             rejected.remove(event.topic());
@@ -87,8 +92,22 @@ public final class TopicsFold implements Copyable {
         touch(topic);
     }
 
-    private int ordinal(String topic) {
-        return isInternal(topic) ? -1 : nextOrdinal++;
+    private int ordinal(String topic, String topicId) {
+        if (isInternal(topic)) {
+            return -1;
+        }
+        Integer restored = restoredOrdinals.get(topicId);
+        return restored == null ? nextOrdinal++ : restored;
+    }
+
+    /// Other topics come after these, also those that a node has reported already.
+    public void restoreOrdinals(Map<String, Integer> byId) {
+        restoredOrdinals.putAll(byId);
+        nextOrdinal = byId.values().stream().reduce(-1, Math::max) + 1;
+        for (Topic topic : topics.values()) {
+            topic.ordinal = ordinal(topic.name, topic.topicId);
+            touch(topic);
+        }
     }
 
     /// Whether a topic is one of Kafka's own.
@@ -508,7 +527,7 @@ public final class TopicsFold implements Copyable {
     private static final class Topic implements Copyable {
         final String name;
         final String topicId;
-        final int ordinal;
+        int ordinal;
         final Map<String, String> configs = new TreeMap<>();
 
         /// By node: the id of the topic with this name that it has applied.
