@@ -22,8 +22,10 @@ public final class LessonFocus {
     /// The user's zoom level before the lesson changed it. It is restored after the lesson.
     private @Nullable ZoomLevel before;
 
-    /// The zoom level that the lesson chose last; null when it chose none.
+    /// The zoom level that the lesson chose last; null for the closest one that fits.
     private @Nullable ZoomLevel chosen;
+
+    private boolean hasChosen;
 
     /// @param tabs chooses a tab below the stage by its id; a closed panel stays closed
     public LessonFocus(
@@ -39,10 +41,11 @@ public final class LessonFocus {
             model.selectionProperty().set(directive.selected());
         }
         if (!directive.zoom().isEmpty()) {
-            if (chosen == null) {
+            if (!hasChosen) {
                 before = layout.chosen();
             }
             chosen = level(directive.zoom());
+            hasChosen = true;
             layout.choose(chosen);
         }
         if (!directive.tab().isEmpty()) {
@@ -51,10 +54,11 @@ public final class LessonFocus {
         stage.pointOut(directive.highlighted());
     }
 
-    private static ZoomLevel level(String zoom) {
+    /// A lesson that asks for logs keeps the words on its records, as far as they fit.
+    private static @Nullable ZoomLevel level(String zoom) {
         for (ZoomLevel level : ZoomLevel.values()) {
             if (level.id().equals(zoom)) {
-                return level;
+                return level == ZoomLevel.LANES ? null : level;
             }
         }
         throw new IllegalArgumentException("unknown zoom level: " + zoom);
@@ -62,10 +66,10 @@ public final class LessonFocus {
 
     /// The lesson has ended. Removes its highlights and restores the zoom level.
     void reset() {
-        if (chosen != null && layout.chosen() == chosen) {
+        if (hasChosen && layout.chosen() == chosen) {
             layout.choose(before);
         }
-        chosen = null;
+        hasChosen = false;
         stage.pointOut(List.of());
     }
 }
