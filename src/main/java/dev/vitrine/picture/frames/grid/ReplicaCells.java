@@ -172,6 +172,26 @@ final class ReplicaCells {
                         new Replication(model.scene(), row.partition()).subject()));
     }
 
+    /// The lines for marks on a replica, the best first. On a narrow stage, a log that lies across
+    /// all columns names its broker, and has these marks in that broker's column.
+    private List<Box> title(GridRow row, NodeView node, Box words) {
+        if (!frame.isCompact()
+                || !row.isSpread()
+                || row.spreadBroker() != node.id()
+                || model.joinsBrokers()) {
+            return List.of(words);
+        }
+        Subject replica = new Replication(model.scene(), row.partition()).replica(node.id());
+        placer.add(
+                Note.of(
+                        "home-" + row.partition().id(),
+                        Note.Look.QUIET,
+                        SignMeaning.of(Sign.NOTE, Ink.MUTED, replica),
+                        say("on broker %s", node.id())),
+                List.of(Place.leftIn(words, Grid.ground(node))));
+        return List.of(row.words(GridFrame.inner(frame.column(node.id()))), words);
+    }
+
     private void records(GridRow row, NodeView node, Box words, LogLines lines, Signs signs) {
         PartitionView partition = row.partition();
         Box cells = frame.cells(row, node.id());
@@ -262,13 +282,14 @@ final class ReplicaCells {
                         placer.add(
                                 note.named(note.isNamed() || partition.leader() == node.id()),
                                 ofRole));
+        List<Box> title = title(row, node, words);
         LogSlot slot =
                 new LogMarks(
                                 model.scene(),
                                 model.contents(),
                                 placer,
                                 frame.isCompact() ? Set.of() : Set.of(Sign.NOBODY_READS))
-                        .add(partition, drawn, List.of(words), lines);
+                        .add(partition, drawn, title, lines);
         role.filter(_ -> lines.count() == 0).ifPresent(note -> placer.add(note, ofRole));
         if (seemsEmpty
                 && log.logEndOffset() > log.logStartOffset()
