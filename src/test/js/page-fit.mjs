@@ -37,6 +37,10 @@ export function findMisfits (page, lesson) {
       }
       const over = Math.round(Math.max(...parts.map(each => each.bottom)) - innerHeight)
       if (over > 1) defects.push(`${name}: ${over} pixels are below the screen`)
+      for (const fold of shown('#strips button')) {
+        const [above, within, below] = [fold.previousElementSibling, fold, fold.nextElementSibling].map(strip => [...strip?.querySelectorAll('rect') ?? []].map(each => each.outerHTML))
+        if (above.some(frame => below.includes(frame) && !within.includes(frame))) defects.push(`${name}: a fold cuts through a frame`)
+      }
       const stripEnd = shown('#strip')[0].getBoundingClientRect().bottom
       if (shown('#program, .code-note').some(each => each.getBoundingClientRect().bottom > stripEnd + 1)) {
         defects.push(`${name}: the sentence or the frame of the code is cut off`)

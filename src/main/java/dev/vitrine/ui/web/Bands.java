@@ -1,5 +1,6 @@
 package dev.vitrine.ui.web;
 
+import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawnElement;
@@ -44,8 +45,9 @@ final class Bands {
     /// folded.
     private static final int NEEDED = 0;
 
-    /// The setting above each of two clusters, which tells them apart.
-    private static final int SIDE = 1;
+    /// What tells needed things apart: the setting above each of two clusters, and the topic and
+    /// the broker of a row. It is folded last.
+    private static final int CAPTION = 1;
 
     /// The other things of a phrase, such as the second follower, and the records of a log at which
     /// it names a sign.
@@ -115,8 +117,12 @@ final class Bands {
                 .filter(shape ->
                         shape instanceof Shape.Label label && label.style() == TextStyle.MONO_LARGE)
                 .filter(_ -> hasTwoClusters)
-                .forEach(shape -> all.raise(shape.bounds().inset(Shape.LABEL_AIR), SIDE, 1));
+                .forEach(shape -> all.raise(shape.bounds().inset(Shape.LABEL_AIR), CAPTION, 1));
         boxes(drawing, Role.REPLICA).forEach(log -> all.keepName(log.inset(TOUCH), OTHER));
+        boxes(drawing, Role.PARTITION).stream()
+                .filter(log -> log.height() > SOLID_MAX)
+                .forEach(log -> all.keepCaption(log.inset(TOUCH), log));
+        all.keepTopics(drawing);
         drawing.elements().stream()
                 .filter(each -> CARDS.contains(each.role()))
                 .forEach(card -> all.keepName(fromName(card), HEADING));
@@ -147,13 +153,41 @@ final class Bands {
 
     /// The first band of a box stays as long as any other, and has at least a rank.
     private void keepName(Box box, int rank) {
-        raise(
-                box,
-                bands.stream()
-                        .filter(band -> band.reaches(box))
-                        .mapToInt(Band::rank)
-                        .reduce(rank, Math::min),
-                1);
+        raise(box, Math.min(rank, rankOf(box)), 1);
+    }
+
+    /// Without its heading, a row would seem to belong to the topic above.
+    private void keepTopics(Drawing drawing) {
+        List<DrawnElement> headings =
+                drawing.elements().stream()
+                        .filter(each -> new Subject.OfTopic(each.text()).equals(each.subject()))
+                        .toList();
+        for (DrawnElement row : drawing.elements()) {
+            String topic =
+                    switch (row.subject()) {
+                        case Subject.OfReplica it -> it.topic();
+                        case Subject.OfPartition it -> it.topic();
+                        case null, default -> "";
+                    };
+            headings.stream()
+                    .filter(each -> each.text().equals(topic))
+                    .map(DrawnElement::bounds)
+                    .filter(heading -> heading.y() < row.bounds().centreY())
+                    .max(Comparator.comparingDouble(Box::y))
+                    .ifPresent(heading -> keepCaption(heading, row.bounds()));
+        }
+    }
+
+    /// Of two bands with one rank, the script folds the lower one first.
+    private void keepCaption(Box caption, Box thing) {
+        raise(caption, Math.max(CAPTION, rankOf(thing)), 1);
+    }
+
+    private int rankOf(Box box) {
+        return bands.stream()
+                .filter(band -> band.reaches(box))
+                .mapToInt(Band::rank)
+                .reduce(OTHER, Math::min);
     }
 
     private static Stream<Box> solid(Shape shape) {

@@ -5,6 +5,12 @@ import { fold, placeOf, sizeOf } from './fold.js'
 const SVG = 'http://www.w3.org/2000/svg'
 const FRAME_MS = 40
 
+// A shape that reaches further out of a fold is a frame or a wire. The fold draws it, so that it stays whole.
+const REACH = 6
+
+// A shape that begins this near the end of a fold is the wire of the next row.
+const LANE = 10
+
 // A hidden tab gets no frames. It then goes on where it was.
 const JUMP_MS_MAX = 500
 
@@ -40,7 +46,7 @@ export class Stage {
 
   /**
    * The strips on the screen, each with its shapes by their numbers.
-   * @type {{ node: Element, from: number, to: number, painted: Map<number, Element> }[]}
+   * @type {{ node: Element, from: number, to: number, isFolded: boolean, painted: Map<number, Element> }[]}
    */
   #strips = []
 
@@ -111,17 +117,17 @@ export class Stage {
     this.#strips = []
     byId('strips').replaceChildren(...cuts.map((strip, i) => {
       const to = cuts[i + 1]?.from ?? this.#height
-      const node = strip.isFolded ? element('button', '') : document.createElementNS(SVG, 'svg')
+      const node = document.createElementNS(SVG, 'svg')
       node.style.height = `${top(to) - top(strip.from)}px`
-      if (strip.isFolded) {
-        node.setAttribute('title', stage.dataset.folded ?? '')
-      } else {
-        node.setAttribute('viewBox', `0 ${strip.from} ${this.#width} ${to - strip.from}`)
-        node.setAttribute('preserveAspectRatio', 'none')
-        node.setAttribute('aria-hidden', 'true')
-        this.#strips.push({ node, from: strip.from, to, painted: new Map() })
-      }
-      return node
+      node.setAttribute('viewBox', `0 ${strip.from} ${this.#width} ${to - strip.from}`)
+      node.setAttribute('preserveAspectRatio', 'none')
+      node.setAttribute('aria-hidden', 'true')
+      this.#strips.push({ node, from: strip.from, to, isFolded: strip.isFolded, painted: new Map() })
+      if (!strip.isFolded) return node
+      const button = element('button', '')
+      button.title = stage.dataset.folded ?? ''
+      button.append(node)
+      return button
     }))
     this.#fill()
     for (const spot of all('#spots > *')) {
@@ -152,7 +158,10 @@ export class Stage {
     for (const strip of this.#strips) {
       const before = strip.painted
       strip.painted = new Map()
-      const wanted = this.#numbers.filter(number => this.#svg(number).height[0] < strip.to && this.#svg(number).height[1] > strip.from).map(number => {
+      const wanted = this.#numbers.filter(number => {
+        const [from, to] = this.#svg(number).height
+        return from < strip.to && to > strip.from && (!strip.isFolded || from < strip.from - REACH || to > strip.to + REACH || from > strip.to - LANE)
+      }).map(number => {
         const node = before.get(number) ?? Object.assign(document.createElementNS(SVG, 'g'), { innerHTML: this.#svg(number).markup })
         before.delete(number)
         strip.painted.set(number, node)

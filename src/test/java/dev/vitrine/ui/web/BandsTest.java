@@ -1,0 +1,65 @@
+package dev.vitrine.ui.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.picture.shapes.Tint;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.ArrayList;
+import java.util.List;
+
+final class BandsTest {
+    private final List<Shape> shapes = new ArrayList<>();
+    private final List<DrawnElement> elements = new ArrayList<>();
+
+    private Box line(double y) {
+        Box box = new Box(10, y, 100, 16);
+        shapes.add(
+                new Shape.Label(
+                        box, "words", TextStyle.BODY, Tint.of(Ink.TEXT), Tint.of(Ink.CARD)));
+        return box;
+    }
+
+    /// Four lines: the topic, the broker, a record and its offset.
+    private DrawnElement topicWithARecord(String name, double y) {
+        add(DrawnElement.Role.NOTE, name, line(y), new Subject.OfTopic(name));
+        add(
+                DrawnElement.Role.PARTITION,
+                name + "-0",
+                line(y + 30).union(line(y + 90)),
+                new Subject.OfPartition(name, 0));
+        add(
+                DrawnElement.Role.RECORD,
+                "of " + name,
+                line(y + 60),
+                new Subject.OfReplica(name, 0, 1));
+        return elements.getLast();
+    }
+
+    private void add(DrawnElement.Role role, String text, Box box, Subject subject) {
+        elements.add(new DrawnElement(text, role, text, "", "", box, subject));
+    }
+
+    @Test
+    void aRowKeepsItsTopicAndItsBrokerLongerThanItsOffsets() {
+        topicWithARecord("orders", 10);
+        DrawnElement named = topicWithARecord("bills", 130);
+
+        assertThat(
+                        Bands.of(
+                                new Drawing(357, 260, shapes, elements),
+                                List.of(),
+                                List.of(List.of(named)),
+                                false))
+                .extracting(Bands.Band::rank)
+                .containsExactly(3, 3, 3, 6, 1, 1, 0, 6);
+    }
+}
