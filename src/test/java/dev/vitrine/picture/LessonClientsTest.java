@@ -73,7 +73,7 @@ class LessonClientsTest {
         assertThat(String.join(" ", texts(draw("lesson-waiting"), "client-shop")))
                 .isEqualTo(
                         "shop waits for every copy (acks=all) 17 sent, 10 stored"
-                                + " 5 waiting for an answer 2 failed");
+                                + " 5 pending 2 failed");
     }
 
     @Test

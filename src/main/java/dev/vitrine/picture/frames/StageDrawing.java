@@ -212,7 +212,7 @@ public final class StageDrawing {
         String whole = HeldFrames.summary(traffic, false);
         boolean fits = builder.width(whole, TextStyle.SMALL) <= room;
         String words = fits ? whole : HeldFrames.summary(traffic, true);
-        String tip = say("Waiting: %s\n%s", whole, say(DELIVERS));
+        String tip = say("Held up: %s\n%s", whole, say(DELIVERS));
         note(
                 builder,
                 "frames",

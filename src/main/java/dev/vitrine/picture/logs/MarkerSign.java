@@ -10,10 +10,8 @@ import dev.vitrine.picture.shapes.TextStyle;
 import dev.vitrine.picture.shapes.Tint;
 import dev.vitrine.picture.words.TransactionPart;
 
-import java.util.List;
-
-/// Draws the marker of a transaction in a log: "commit" or "abort". A narrow cell has a check or a
-/// slashed ring.
+/// Draws the marker of a transaction in a log: "commit" or "abort". A narrow cell has a disc or a
+/// slashed ring. A tick would say that a group has read it.
 final class MarkerSign {
     private static final double RADIUS = 4;
     private static final double SIGN = 12;
@@ -43,21 +41,13 @@ final class MarkerSign {
         }
         double x = cell.centreX();
         double y = cell.centreY();
-        if (committed) {
-            double half = size / 2;
-            drawing.add(
-                    new Shape.Path(
-                            List.of(x - half, x - half / 4, x + half),
-                            List.of(y, y + half * 0.7, y - half * 0.7),
-                            2,
-                            Tint.of(ink),
-                            Shape.Dash.SOLID));
-        } else {
-            double half = size / 2;
+        double half = size / 2;
+        Tint tint = Tint.of(ink);
+        Box ring = new Box(x - half, y - half, size, size);
+        drawing.add(
+                new Shape.Plate(ring, half, committed ? tint : null, tint, 1.5, Shape.Dash.SOLID));
+        if (!committed) {
             double slash = half * Math.sqrt(0.5);
-            Tint tint = Tint.of(ink);
-            Box ring = new Box(x - half, y - half, size, size);
-            drawing.add(new Shape.Plate(ring, half, null, tint, 1.5, Shape.Dash.SOLID));
             drawing.add(new Shape.Line(x - slash, y + slash, x + slash, y - slash, 1.5, tint));
         }
     }

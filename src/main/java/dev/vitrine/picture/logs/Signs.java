@@ -17,7 +17,7 @@ public final class Signs {
     public static final String OFFLINE = english("offline");
     public static final String NO_LEADER = english("no leader");
 
-    public static final String NOT_COMMITTED = english("not committed");
+    public static final String NOT_READABLE = english("not readable yet");
     public static final String CUT_OFF = english("cut off");
     public static final String LOST = english("LOST");
 
@@ -31,7 +31,7 @@ public final class Signs {
     /// explains them.
     void add(Cell cell) {
         switch (cell.state()) {
-            case UNCOMMITTED, DIVERGED -> add(NOT_COMMITTED);
+            case UNCOMMITTED, DIVERGED -> add(NOT_READABLE);
             case TRUNCATED -> add(CUT_OFF);
             case LOST -> add(LOST);
             case COMMITTED, DELETED -> {}

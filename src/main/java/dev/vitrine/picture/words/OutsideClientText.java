@@ -61,7 +61,7 @@ public record OutsideClientText(ClientView client, OutsideClient seen) {
         return switch (transaction.state()) {
             case EMPTY -> say("no transaction yet");
             case ONGOING -> say("transaction open");
-            case PREPARE_COMMIT, COMPLETE_COMMIT -> say("transaction committed");
+            case PREPARE_COMMIT, COMPLETE_COMMIT -> say("transaction succeeded");
             case PREPARE_ABORT, COMPLETE_ABORT -> say("transaction aborted");
         };
     }

@@ -83,9 +83,9 @@ public enum TransactionPart {
         return switch (this) {
             case NONE -> "";
             case OPEN -> say("in an open transaction: consumers with read_committed wait");
-            case COMMITTED -> say("in a committed transaction");
+            case COMMITTED -> say("in a successful transaction");
             case ABORTED -> say("in an aborted transaction: consumers with read_committed skip it");
-            case COMMIT_MARKER -> say("marker: the transaction is committed");
+            case COMMIT_MARKER -> say("marker: the transaction has succeeded");
             case ABORT_MARKER -> say("marker: the transaction is aborted");
         };
     }

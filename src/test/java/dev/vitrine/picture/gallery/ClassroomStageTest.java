@@ -173,6 +173,6 @@ final class ClassroomStageTest {
         parkAFetchWhileTimeStandsStill();
         assertThat(draw(440).elements())
                 .extracting(DrawnElement::text)
-                .contains("1 waiting in the network");
+                .contains("1 held up in the network");
     }
 }

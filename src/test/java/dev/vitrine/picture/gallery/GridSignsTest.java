@@ -234,7 +234,7 @@ class GridSignsTest extends GridLesson {
         Reference isolation = refer(Sign.ISOLATION, null, new Subject.OfClient("cem"));
         assertThat(NamedElements.of(isolation, draw().elements()).elements())
                 .extracting(DrawnElement::text)
-                .containsExactly("reads only committed");
+                .containsExactly("read_committed");
     }
 
     @Test

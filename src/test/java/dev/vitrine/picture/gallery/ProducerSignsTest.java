@@ -232,7 +232,7 @@ final class ProducerSignsTest {
         assertThat(card(draw())).contains("3 still in its batch").doesNotContain("answer");
 
         send(5, 5, 1, 0);
-        assertThat(card(draw())).contains("1 still in its batch", "4 waiting for an answer");
+        assertThat(card(draw())).contains("1 still in its batch", "4 pending");
     }
 
     @Test
@@ -246,7 +246,7 @@ final class ProducerSignsTest {
         assertThat(texts(Sign.LINGERING))
                 .singleElement()
                 .asString()
-                .contains("0.7 kB of 0.9 kB", "Cem, Dora, Eve", "3 records wait for more", "8");
+                .contains("0.7 kB of 0.9 kB", "Cem, Dora, Eve", "3 records pending", "8");
         assertThat(sign(Sign.LINGERING).bounds().height()).isEqualTo(height);
         assertThat(card(draw(Sign.LINGERING)))
                 .contains("linger.ms=8000, batch.size=900", "2 sent, 2 stored");
@@ -352,7 +352,7 @@ final class ProducerSignsTest {
         assertThat(texts(Sign.BATCH_COSTS))
                 .singleElement()
                 .asString()
-                .contains("requests a second 3.3 was 10", "a record waits 260 ms was 3 ms");
+                .contains("requests a second 3.3 was 10", "pending for 260 ms was 3 ms");
     }
 
     @Test
@@ -463,12 +463,11 @@ final class ProducerSignsTest {
         transaction(new LogTransaction(7, 0, LogTransaction.OPEN, false), TransactionState.ONGOING);
         assertThat(texts(Sign.TRANSACTION, draw()))
                 .containsExactly("open transaction", "open transaction");
-        assertThat(texts(Sign.ISOLATION, draw())).containsExactly("reads only committed");
+        assertThat(texts(Sign.ISOLATION, draw())).containsExactly("read_committed");
 
         script.grow("orders", 0, 1);
         transaction(new LogTransaction(7, 0, 2, true), TransactionState.COMPLETE_COMMIT);
-        assertThat(texts(Sign.TRANSACTION))
-                .containsExactly("has committed", "committed transaction");
+        assertThat(texts(Sign.TRANSACTION)).containsExactly("transaction succeeded", "succeeded");
         assertThat(texts(Sign.MARKER)).containsExactly("marker");
     }
 

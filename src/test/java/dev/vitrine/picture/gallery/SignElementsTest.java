@@ -105,11 +105,11 @@ class SignElementsTest {
                 "MATRIX | 3 | OUT_OF_SYNC | out of sync",
                 "MATRIX | 4 | GONE        | offline",
                 "ROWS   | 1 | IN_SYNC     | follower",
-                "ROWS   | 2 | LEADER      | leader · not committed",
+                "ROWS   | 2 | LEADER      | leader · not readable yet",
                 "ROWS   | 3 | OUT_OF_SYNC | out of sync · 3 behind",
                 "ROWS   | 4 | GONE        | offline",
                 "LANES  | 1 | IN_SYNC     | follower",
-                "LANES  | 2 | LEADER      | leader · not committed",
+                "LANES  | 2 | LEADER      | leader · not readable yet",
                 "LANES  | 3 | OUT_OF_SYNC | out of sync",
                 "LANES  | 4 | GONE        | offline"
             })
@@ -229,7 +229,7 @@ class SignElementsTest {
         HeldExhibits.park(script, 2, 2, script.connection("web-clicks", 2), 0, 7, 231, until);
         script.pass(900);
         assertThat(element(stage(ZoomLevel.LANES, script), "frames-at-1").text())
-                .isEqualTo("1 message waiting");
+                .isEqualTo("1 message held up");
         Drawing drawing = draw(Exhibit.opened(ZoomLevel.LANES), script);
         assertThat(element(drawing, "frame-1").state()).isEqualTo("HELD");
         assertThat(element(drawing, "frame-2").state()).isEqualTo("DELAYED");

@@ -122,7 +122,7 @@ class LogDrawingTest {
     void everySizeHasTheSameSignsAndTheLineBetweenTheSameCells(double pitch) {
         LogDrawing log = log(row(Truncation.afterTheEnd(GHOST, LOG)), pitch);
         log.draw(RecordHighlight.NONE);
-        assertThat(log.track().signs()).hasToString("not committed · LOST · cut off");
+        assertThat(log.track().signs()).hasToString("not readable yet · LOST · cut off");
         assertThat(shapes(Shape.Line.class))
                 .filteredOn(line -> line.tint().ink() == Ink.WATERMARK)
                 .singleElement()

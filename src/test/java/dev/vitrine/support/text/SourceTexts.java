@@ -37,7 +37,10 @@ import javax.tools.ToolProvider;
 /// @param translatable the texts that [Texts#say] or [Texts#english] gets, each with its first
 ///   place
 /// @param bare texts that look like English prose and go to neither, as `file:line: text`
-record SourceTexts(Map<String, String> translatable, List<String> bare) {
+/// @param uses each place of each translatable text
+record SourceTexts(Map<String, String> translatable, List<String> bare, List<Use> uses) {
+    record Use(String text, String place) {}
+
     /// Stands for a value in a text until it becomes `%s`.
     private static final String VALUE = "\0";
 
@@ -75,7 +78,8 @@ record SourceTexts(Map<String, String> translatable, List<String> bare) {
     }
 
     private static SourceTexts read(List<Path> files, Set<String> translating) throws IOException {
-        SourceTexts texts = new SourceTexts(new LinkedHashMap<>(), new ArrayList<>());
+        SourceTexts texts =
+                new SourceTexts(new LinkedHashMap<>(), new ArrayList<>(), new ArrayList<>());
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         try (StandardJavaFileManager manager = compiler.getStandardFileManager(null, null, null)) {
             JavacTask task =
@@ -125,6 +129,7 @@ record SourceTexts(Map<String, String> translatable, List<String> bare) {
                 for (String text : choices(values.getFirst())) {
                     if (WORD.matcher(text).find()) {
                         translatable.putIfAbsent(text, place(call));
+                        uses.add(new Use(text, place(call)));
                     }
                 }
                 values.stream().skip(1).forEach(value -> scan(value, null));

@@ -75,10 +75,7 @@ final class OrdinaryLessonsTest {
     void bothGroupsOfATopicStayWhereTheTextsReferToOne() throws InterruptedException {
         assertThat(texts("money-transfer"))
                 .contains(
-                        "reads only committed",
-                        "reads everything",
-                        "last stable offset: 2",
-                        "not read");
+                        "read_committed", "reads everything", "last stable offset: 2", "not read");
     }
 
     @Test

@@ -184,7 +184,7 @@ public record Headline(
                         switch (main.kind()) {
                             case FAILOVER ->
                                     Message.of(
-                                            "Only a broker with all committed records may take"
+                                            "Only a broker with all readable records may take"
                                                     + " over.");
                             case UNCLEAN_LEADER ->
                                     Message.of(

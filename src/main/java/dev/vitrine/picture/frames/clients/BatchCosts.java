@@ -42,7 +42,7 @@ record BatchCosts(NoteOnCard note, Ink ink, double rate) {
             lines.addAll(note.words(requests(costs), TextStyle.TITLE, Ink.TEXT));
             if (costs.waitMs() >= SECOND_MS) {
                 long rounded = Math.round((double) costs.waitMs() / SECOND_MS) * SECOND_MS;
-                String waited = say("a record waited about %s", Durations.of(rounded));
+                String waited = say("pending for about %s", Durations.of(rounded));
                 lines.addAll(note.words(waited, TextStyle.TITLE, Ink.TEXT));
             }
         }
@@ -66,7 +66,7 @@ record BatchCosts(NoteOnCard note, Ink ink, double rate) {
                         batching,
                         say("bytes a record"),
                         its -> grouped(its.bytes() / its.records())),
-                figure(batching, say("a record waits"), its -> Durations.of(its.waitMs())));
+                figure(batching, say("pending for"), its -> Durations.of(its.waitMs())));
     }
 
     private String requestRate(Costs costs) {

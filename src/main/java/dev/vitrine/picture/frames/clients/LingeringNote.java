@@ -85,8 +85,8 @@ record LingeringNote(NoteOnCard note, Ink ink) {
     private static String notSent(Batching batching) {
         String records = grouped(batching.lingeringRecords());
         return batching.lingering().size() == 1
-                ? say("%s {record waits|records wait} for more", records)
-                : say("%s records wait in %s batches", records, batching.lingering().size());
+                ? say("%s {record|records} pending", records)
+                : say("%s pending in %s batches", records, batching.lingering().size());
     }
 
     private String leaves(LingeringBatch batch) {

@@ -179,9 +179,7 @@ record ProducerSummary(
                         .throttling()
                         .pauses(producer.name(), QuotaKey.PRODUCER_BYTE_RATE)
                         .isEmpty();
-        return isThrottled
-                ? say("%s still waiting", count)
-                : say("%s waiting for an answer", count);
+        return isThrottled ? say("%s still pending", count) : say("%s pending", count);
     }
 
     /// Whether each broker that it sends to has answered that too few replicas are in sync.
@@ -207,7 +205,7 @@ record ProducerSummary(
         String rest =
                 hasFailed
                         ? say("%s failed", grouped(results.failed()))
-                        : say("%s waiting", grouped(results.pending()));
+                        : say("%s pending", grouped(results.pending()));
         Ink ink = hasFailed ? Ink.DANGER_TEXT : Ink.MUTED;
         CardPart.Line both =
                 new CardPart.Line(
@@ -216,7 +214,10 @@ record ProducerSummary(
                                 new CardPart.Span(rest, TextStyle.SMALL, ink)));
         return both.width(drawing) <= width
                 ? both
-                : CardPart.Line.of(hasFailed ? rest : done, TextStyle.SMALL, ink);
+                : CardPart.Line.of(
+                        hasFailed || results.pending() > usuallyOnTheirWay() ? rest : done,
+                        TextStyle.SMALL,
+                        ink);
     }
 
     private List<CardPart> lines(String text, TextStyle style, Ink ink) {

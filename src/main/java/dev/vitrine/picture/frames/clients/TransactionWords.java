@@ -39,7 +39,7 @@ record TransactionWords(DrawingBuilder drawing, StageScene scene, ClientView cli
                     case EMPTY -> List.of();
                     case ONGOING -> pill(say("open transaction"), say("open"), Ink.ACCENT);
                     case PREPARE_COMMIT, COMPLETE_COMMIT ->
-                            pill(say("has committed"), say("committed"), Ink.GOOD_TEXT);
+                            pill(say("transaction succeeded"), say("succeeded"), Ink.GOOD_TEXT);
                     case PREPARE_ABORT, COMPLETE_ABORT ->
                             pill(say("transaction aborted"), say("aborted"), Ink.MUTED);
                 };
@@ -72,7 +72,7 @@ record TransactionWords(DrawingBuilder drawing, StageScene scene, ClientView cli
         }
         String text =
                 IsolationLevel.READ_COMMITTED.toString().equals(level)
-                        ? say("reads only committed")
+                        ? IsolationLevel.READ_COMMITTED.toString()
                         : say("reads everything");
         List<CardPart> lines =
                 CardPart.Line.wrapped(

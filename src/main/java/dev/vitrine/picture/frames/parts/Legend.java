@@ -43,7 +43,7 @@ public record Legend(DrawingBuilder drawing, Palette palette, Box box) {
                 List.of(
                         Entry.of(Shape.Look.SOLID, 1, say(Signs.LEADS)),
                         Entry.of(Shape.Look.SOLID, palette.paleShare(), say(Signs.FOLLOWS)),
-                        Entry.of(Shape.Look.OPEN, 1, say(Signs.NOT_COMMITTED)),
+                        Entry.of(Shape.Look.OPEN, 1, say(Signs.NOT_READABLE)),
                         Entry.of(Shape.Look.HATCHED, 0.75, say(Signs.OUT_OF_SYNC)));
         double last = WATERMARK + TEXT_GAP + width(say(WATERMARK_WORDS));
         List<Entry> fitting = fitting(entries, last + 2);

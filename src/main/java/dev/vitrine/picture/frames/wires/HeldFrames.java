@@ -169,7 +169,7 @@ public record HeldFrames(
                     traffic.waiting().stream().filter(each -> each.node() == node).toList();
             if (!frames.isEmpty()) {
                 Box card = cards.get(i);
-                String whole = say("%s waiting", messages(frames.size()));
+                String whole = say("%s held up", messages(frames.size()));
                 boolean fits = drawing.badgeWidth(whole, TextStyle.SMALL_STRONG) <= card.width();
                 String words = fits ? whole : Integer.toString(frames.size());
                 double width = drawing.badgeWidth(words, TextStyle.SMALL_STRONG);
@@ -521,13 +521,13 @@ public record HeldFrames(
             // A student would take a message for a record.
             String words =
                     isLesson
-                            ? say("%s waiting in the network", frames.size())
-                            : say("%s waiting", messages(frames.size()));
+                            ? say("%s held up in the network", frames.size())
+                            : say("%s held up", messages(frames.size()));
             // The words of the in-sync frame stand on the left half of the same edge.
             double room = card.width() / 2 - BUTTONS - SPACING;
             boolean isTight = drawing.badgeWidth(words, TextStyle.SMALL_STRONG) > room;
             if (isTight) {
-                words = say("%s waiting", frames.size());
+                words = say("%s held up", frames.size());
             }
             double width = drawing.badgeWidth(words, TextStyle.SMALL_STRONG);
             double y = card.y() - (isTight ? LABEL_AIR : 1);

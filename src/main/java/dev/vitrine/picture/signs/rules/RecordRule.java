@@ -155,8 +155,8 @@ final class RecordRule implements SignRule {
                             Sign.TRANSACTION,
                             Ink.GOOD_TEXT,
                             Look.BAR,
-                            say("committed transaction"),
-                            say("committed"));
+                            say("successful transaction"),
+                            say("succeeded"));
             case COMMIT_MARKER, ABORT_MARKER ->
                     replica.note(Sign.MARKER, Ink.TEXT, Look.BAR, say("marker"));
         };

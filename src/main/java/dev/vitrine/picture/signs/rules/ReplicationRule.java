@@ -71,8 +71,8 @@ final class ReplicationRule implements SignRule {
                     Sign.COMMITTED_RECORDS,
                     Ink.GOOD_TEXT,
                     new Range(log.logStartOffset(), log.highWatermark()),
-                    say("committed: can be read"),
-                    say("committed"));
+                    say("can be read"),
+                    say("readable"));
             frame(
                     replica,
                     notes,
@@ -80,7 +80,7 @@ final class ReplicationRule implements SignRule {
                     Ink.WARNING_TEXT,
                     new Range(log.highWatermark(), log.logEndOffset()),
                     say("written, but nobody can read yet"),
-                    say("not committed"));
+                    say("not readable"));
         }
         Range copied = partition.past().caughtUp().get(replica.node());
         if (copied != null
