@@ -54,7 +54,9 @@ public final class RecordingFile {
     /// - 13: has the `offsets` of an answer, and the session timeout of a member
     /// - 14: has `ClusterObserved` and `RecordsRestored`
     /// - 15: a poll can be throttled, or find no controller
-    static final int VERSION = 15;
+    /// - 16: has `OrdinalsRestored`, a producer's pending records by partition, and whether it is
+    ///   paused
+    static final int VERSION = 16;
 
     /// The oldest version that can be read: the first release.
     static final int OLDEST = 3;

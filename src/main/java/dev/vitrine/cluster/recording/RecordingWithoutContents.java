@@ -39,7 +39,9 @@ public final class RecordingWithoutContents {
                                     .map(each -> new Event.SentRecord(each.number(), "", ""))
                                     .toList(),
                             e.lingering(),
-                            e.waitMs());
+                            e.waitMs(),
+                            e.piles(),
+                            e.paused());
             case Event.CountsChanged e ->
                     new Event.CountsChanged(e.node(), e.atMs(), e.client(), List.of());
             case Event.TableChanged e ->

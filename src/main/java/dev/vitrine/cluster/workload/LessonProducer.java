@@ -5,6 +5,7 @@ import dev.vitrine.cluster.workload.ledger.RecordId;
 import dev.vitrine.engine.env.Clock;
 import dev.vitrine.engine.event.Event;
 import dev.vitrine.engine.event.Event.LingeringBatch;
+import dev.vitrine.engine.event.Event.PendingRecords;
 import dev.vitrine.engine.event.InjectedErrors;
 import dev.vitrine.engine.event.Reason;
 import dev.vitrine.support.failure.Failures;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -103,6 +105,9 @@ public final class LessonProducer {
     /// How many records have used the keys and contents of the plan. Only used on the producer's
     /// own thread.
     private long planned;
+
+    /// Whether the last report said that it is paused. Only used on that thread, too.
+    private boolean isReportedPaused;
 
     LessonProducer(
             ProducerPlan plan,
@@ -381,7 +386,7 @@ public final class LessonProducer {
                 send(due);
                 reportMetadata();
                 Ledger.Produced now = ledger.produced(plan.name());
-                boolean hasProgressed = !now.equals(reported);
+                boolean hasProgressed = !now.equals(reported) || isPaused() != isReportedPaused;
                 if ((hasProgressed || !lingering.isEmpty()) && pause.isOver()) {
                     List<LingeringBatch> next = batches.lingering(clock.nowMs());
                     if (hasProgressed || !next.equals(lingering)) {
@@ -437,7 +442,7 @@ public final class LessonProducer {
                         isRated() || owed > 0 || lingers
                                 ? LOOK_MS
                                 : knowsTopic ? ClientMetadataReporter.LOOK_MS : 0;
-                if (!now.equals(reported)) {
+                if (!now.equals(reported) || paused != isReportedPaused) {
                     waitMs = pause.leftMs();
                     if (waitMs == 0) {
                         return 0;
@@ -542,6 +547,12 @@ public final class LessonProducer {
             sent.headers().add(RecordId.ID_HEADER, id.value("", 0));
         }
         long sentAtMs = clock.nowMs();
+        if (!ClockedClients.knows(kafka, topic)) {
+            // The next call blocks, and nothing can be reported until it returns.
+            List<PendingRecords> piles = new ArrayList<>(batches.pending());
+            piles.add(new PendingRecords(topic, PendingRecords.UNKNOWN, 1, sentAtMs));
+            emit(ledger.produced(plan.name()), List.of(), piles);
+        }
         try {
             kafka.send(
                     sent,
@@ -630,34 +641,26 @@ public final class LessonProducer {
     }
 
     private void emit(Ledger.Produced totals, List<LingeringBatch> lingering) {
-        events.accept(
-                progressed(
-                        plan.name(),
-                        totals,
-                        clock.nowMs(),
-                        newest.take(),
-                        lingering,
-                        batches.waitMs()));
+        emit(totals, lingering, batches.pending());
     }
 
-    static Event progressed(
-            String producer,
-            Ledger.Produced totals,
-            long nowMs,
-            List<Event.SentRecord> newest,
-            List<LingeringBatch> lingering,
-            long waitMs) {
-        return new Event.ProducerProgressed(
-                Event.OUTSIDE,
-                nowMs,
-                producer,
-                totals.sent(),
-                totals.acknowledged(),
-                totals.failed(),
-                totals.pending(),
-                newest,
-                lingering,
-                waitMs);
+    private void emit(
+            Ledger.Produced totals, List<LingeringBatch> lingering, List<PendingRecords> piles) {
+        isReportedPaused = isPaused();
+        events.accept(
+                new Event.ProducerProgressed(
+                        Event.OUTSIDE,
+                        clock.nowMs(),
+                        plan.name(),
+                        totals.sent(),
+                        totals.acknowledged(),
+                        totals.failed(),
+                        totals.pending(),
+                        newest.take(),
+                        lingering,
+                        batches.waitMs(),
+                        List.copyOf(piles),
+                        isReportedPaused));
     }
 
     /// Stops the producer. Pending records have one second; then they fail. Blocks until it has

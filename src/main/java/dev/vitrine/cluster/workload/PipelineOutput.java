@@ -170,8 +170,15 @@ final class PipelineOutput {
             reported = now;
             pause.begin();
             events.accept(
-                    LessonProducer.progressed(
-                            plan.name(), now, clock.nowMs(), List.of(), List.of(), 0));
+                    new Event.ProducerProgressed(
+                            Event.OUTSIDE,
+                            clock.nowMs(),
+                            plan.name(),
+                            now.sent(),
+                            now.acknowledged(),
+                            now.failed(),
+                            now.pending(),
+                            List.of()));
         }
     }
 

@@ -1127,6 +1127,8 @@ public sealed interface Event {
     /// @param newest the last few of the records that it sent since its previous report
     /// @param lingering the batches in which pending records wait for more records
     /// @param waitMs the mean time from sending a record to its acknowledgement, since it started
+    /// @param piles its pending records by partition; empty in recordings up to version 15
+    /// @param paused whether it was told to send nothing by itself
     record ProducerProgressed(
             int node,
             long atMs,
@@ -1137,12 +1139,15 @@ public sealed interface Event {
             long pending,
             List<SentRecord> newest,
             List<LingeringBatch> lingering,
-            long waitMs)
+            long waitMs,
+            List<PendingRecords> piles,
+            boolean paused)
             implements Event {
         /// Recordings up to version 7 have no `newest`, and up to version 9 no `lingering`.
         public ProducerProgressed {
             newest = Objects.requireNonNullElse(newest, List.of());
             lingering = Objects.requireNonNullElse(lingering, List.of());
+            piles = Objects.requireNonNullElse(piles, List.of());
         }
 
         /// A report that says nothing about batches.
@@ -1155,7 +1160,19 @@ public sealed interface Event {
                 long failed,
                 long pending,
                 List<SentRecord> newest) {
-            this(node, atMs, client, sent, acknowledged, failed, pending, newest, List.of(), 0);
+            this(
+                    node,
+                    atMs,
+                    client,
+                    sent,
+                    acknowledged,
+                    failed,
+                    pending,
+                    newest,
+                    List.of(),
+                    0,
+                    List.of(),
+                    false);
         }
 
         /// A report that names no records.
@@ -1184,6 +1201,15 @@ public sealed interface Event {
     /// @param beganAtMs when it got its first record
     /// @param leavesAtMs when `linger.ms` is over
     record LingeringBatch(int partition, int records, int bytes, long beganAtMs, long leavesAtMs) {}
+
+    /// The records of a producer for one partition that have no acknowledgement.
+    ///
+    /// @param partition [#UNKNOWN] while `send()` blocks, because the producer does not know the
+    ///   topic
+    /// @param dueAtMs when `linger.ms` was over for the oldest of them
+    record PendingRecords(String topic, int partition, int records, long dueAtMs) {
+        public static final int UNKNOWN = -1;
+    }
 
     /// Totals of a consumer's own results.
     record ConsumerProgressed(

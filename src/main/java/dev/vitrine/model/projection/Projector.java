@@ -144,6 +144,7 @@ public final class Projector implements Copyable {
             case Event.NodeStopping e -> nodes.stopping(e);
             case Event.NodeEnded e -> {
                 nodes.ended(e);
+                topics.nodeEnded(e.node());
                 groups.nodeEnded(e.node());
                 clients.nodeEnded(e.node(), e.atMs());
                 messages.nodeEnded(e.node(), e.atMs());
@@ -183,7 +184,7 @@ public final class Projector implements Copyable {
             case Event.FeatureLevelChanged e -> nodes.featureLevelChanged(e);
             case Event.ConfigChanged e -> topics.configChanged(e);
             case Event.ReplicaOpened e -> topics.replicaOpened(e);
-            case Event.ReplicaRoleTaken e -> {}
+            case Event.ReplicaRoleTaken e -> topics.roleTaken(e);
             case Event.RecordsAppended e ->
                     topics.appended(
                             e, () -> messages.takeWriter(e.node(), e.topic(), e.partition()));

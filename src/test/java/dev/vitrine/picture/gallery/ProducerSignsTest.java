@@ -142,7 +142,9 @@ final class ProducerSignsTest {
                         pending,
                         all,
                         batches,
-                        waitMs));
+                        waitMs,
+                        List.of(),
+                        false));
     }
 
     private void fate(long number, long offset, RecordFate.State state) {

@@ -200,6 +200,8 @@ public final class DeliveriesFold implements Copyable {
 
         final Batching.Fold batching = new Batching.Fold();
 
+        List<Event.PendingRecords> piles = List.of();
+        boolean isPaused;
         long sent;
         long done;
         long failed;
@@ -231,6 +233,8 @@ public final class DeliveriesFold implements Copyable {
                 begin();
             }
             batching.progressed(event);
+            piles = event.piles();
+            isPaused = event.paused();
             sent = event.sent();
             done = event.acknowledged() + event.failed();
             failed = event.failed();
@@ -375,7 +379,9 @@ public final class DeliveriesFold implements Copyable {
                                 List.copyOf(first),
                                 List.copyOf(newest.values()),
                                 failed > failedBefore,
-                                batching.view());
+                                batching.view(),
+                                piles,
+                                isPaused);
                 view = made;
             }
             return made;

@@ -3,13 +3,17 @@ package dev.vitrine.model.projection.fold;
 import dev.vitrine.engine.event.Event;
 import dev.vitrine.engine.event.OffsetUse;
 import dev.vitrine.engine.event.TopicPartition;
+import dev.vitrine.model.projection.snapshot.ClientMetadata;
 import dev.vitrine.model.projection.snapshot.ClientRole;
 import dev.vitrine.model.projection.snapshot.Copyable;
 import dev.vitrine.model.projection.snapshot.OutsideClient;
 import dev.vitrine.model.projection.snapshot.RequestApi;
 import dev.vitrine.model.projection.snapshot.SnapshotLimits;
 
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -22,6 +26,8 @@ final class OutsideClientFold implements Copyable {
     private final String clientId;
     private final Set<String> writes = new TreeSet<>();
     private final Set<String> reads = new TreeSet<>();
+    private final Map<TopicPartition, Integer> sendsTo = new HashMap<>();
+    private final Map<TopicPartition, Integer> fetchesFrom = new HashMap<>();
     private boolean seemsToConsume;
     private String group = "";
     private long written;
@@ -43,6 +49,15 @@ final class OutsideClientFold implements Copyable {
                 add(writes, id.topic());
             } else if (role == ClientRole.CONSUMER) {
                 add(reads, id.topic());
+            }
+        }
+        RequestApi api = RequestApi.of(event.api());
+        if (api == RequestApi.PRODUCE || api.fetches()) {
+            Map<TopicPartition, Integer> brokers = api.fetches() ? fetchesFrom : sendsTo;
+            for (TopicPartition id : about) {
+                if (brokers.size() < ClientMetadata.PARTITIONS_MAX || brokers.containsKey(id)) {
+                    brokers.put(id, event.node());
+                }
             }
         }
         Event.Sender sender = event.sender();
@@ -112,6 +127,8 @@ final class OutsideClientFold implements Copyable {
                 read,
                 acks,
                 isIdempotent,
-                transactionalId);
+                transactionalId,
+                Collections.unmodifiableMap(new HashMap<>(sendsTo)),
+                Collections.unmodifiableMap(new HashMap<>(fetchesFrom)));
     }
 }

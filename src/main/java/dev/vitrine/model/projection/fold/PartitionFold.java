@@ -132,7 +132,9 @@ final class PartitionFold implements Copyable {
 
     /// Between two polls there may have been other leaders and ISRs.
     void forgetPast() {
+        List<Integer> selfLeaders = past.selfLeaders();
         past = PartitionPast.NONE;
+        selfLeaders.forEach(node -> roleTaken(node, true));
     }
 
     void isrProposed(Event.IsrProposed event) {
@@ -200,7 +202,12 @@ final class PartitionFold implements Copyable {
         return logs.computeIfAbsent(node, absent -> new ReplicaFold(id, absent, lostRecords));
     }
 
+    void roleTaken(int node, boolean leads) {
+        past = past.afterRole(node, leads);
+    }
+
     void replicaDeleted(int node) {
+        roleTaken(node, false);
         logs.remove(node);
     }
 

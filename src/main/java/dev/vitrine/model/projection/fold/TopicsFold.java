@@ -390,6 +390,25 @@ public final class TopicsFold implements Copyable {
         }
     }
 
+    public void roleTaken(Event.ReplicaRoleTaken event) {
+        Topic topic = topics.get(event.topic());
+        PartitionFold partition = topic == null ? null : topic.partitions.get(event.partition());
+        if (topic != null && partition != null) {
+            partition.roleTaken(event.node(), event.role() == Event.ReplicaRole.LEADER);
+            touch(topic, partition);
+        }
+    }
+
+    /// Its roles end with its process.
+    public void nodeEnded(int node) {
+        for (Topic topic : topics.values()) {
+            for (PartitionFold partition : topic.partitions.values()) {
+                partition.roleTaken(node, false);
+                touch(topic, partition);
+            }
+        }
+    }
+
     public void recordsLost(Event.RecordsLost event) {
         Topic topic = topics.get(event.topic());
         if (topic == null) {

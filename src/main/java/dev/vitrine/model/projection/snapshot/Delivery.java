@@ -1,5 +1,6 @@
 package dev.vitrine.model.projection.snapshot;
 
+import dev.vitrine.engine.event.Event.PendingRecords;
 import dev.vitrine.engine.event.Event.SentRecord;
 import dev.vitrine.engine.event.TopicPartition;
 
@@ -16,15 +17,19 @@ import java.util.List;
 /// @param newest the last records of the producer, also of earlier sends; oldest first
 /// @param hasFailed whether the producer gave up a record of this send
 /// @param batching of all its sends
+/// @param piles its pending records by partition
 public record Delivery(
         List<Attempt> attempts,
         long records,
         List<SentRecord> first,
         List<SentRecord> newest,
         boolean hasFailed,
-        Batching batching) {
+        Batching batching,
+        List<PendingRecords> piles,
+        boolean isPaused) {
     public static final Delivery NONE =
-            new Delivery(List.of(), 0, List.of(), List.of(), false, Batching.NONE);
+            new Delivery(
+                    List.of(), 0, List.of(), List.of(), false, Batching.NONE, List.of(), false);
 
     public enum Result {
         /// The broker has the request, and has not answered yet.

@@ -1,6 +1,9 @@
 package dev.vitrine.model.projection.snapshot;
 
+import dev.vitrine.engine.event.TopicPartition;
+
 import java.util.List;
+import java.util.Map;
 
 /// What the brokers have seen of a client that the app has not started.
 ///
@@ -13,6 +16,8 @@ import java.util.List;
 /// @param acks of its newest Produce request: `0`, `1` or `all`; empty before the first
 /// @param isIdempotent whether its batches have a producer id
 /// @param transactionalId empty for none
+/// @param sendsTo the broker that got its newest Produce request for each partition
+/// @param fetchesFrom the same for Fetch
 public record OutsideClient(
         String clientId,
         List<String> writes,
@@ -21,4 +26,6 @@ public record OutsideClient(
         long read,
         String acks,
         boolean isIdempotent,
-        String transactionalId) {}
+        String transactionalId,
+        Map<TopicPartition, Integer> sendsTo,
+        Map<TopicPartition, Integer> fetchesFrom) {}

@@ -20,15 +20,18 @@ import java.util.TreeSet;
 /// @param formerLeader null unless the last election replaced a leader that was stopping or down
 /// @param election null while the partition has its first leader epoch
 /// @param writes the newest ones, oldest first, at most [SnapshotLimits#WRITES_MAX]
+/// @param selfLeaders the running brokers that have taken the role of the leader, and not given it
+///   up
 public record PartitionPast(
         boolean hasUncleanLeader,
         Map<Integer, Range> caughtUp,
         Set<Integer> wiped,
         @Nullable FormerLeader formerLeader,
         @Nullable Election election,
-        List<Write> writes) {
+        List<Write> writes,
+        List<Integer> selfLeaders) {
     public static final PartitionPast NONE =
-            new PartitionPast(false, Map.of(), Set.of(), null, null, List.of());
+            new PartitionPast(false, Map.of(), Set.of(), null, null, List.of(), List.of());
 
     /// @param hasHandedOver whether it still ran when the next leader was elected
     public record FormerLeader(int node, boolean hasHandedOver) {}
@@ -65,11 +68,17 @@ public record PartitionPast(
             all.removeFirst();
         }
         return new PartitionPast(
-                hasUncleanLeader, caughtUp, wiped, formerLeader, election, List.copyOf(all));
+                hasUncleanLeader,
+                caughtUp,
+                wiped,
+                formerLeader,
+                election,
+                List.copyOf(all),
+                selfLeaders);
     }
 
     public PartitionPast afterElection(boolean isUnclean, @Nullable FormerLeader former) {
-        return new PartitionPast(isUnclean, caughtUp, wiped, former, election, writes);
+        return new PartitionPast(isUnclean, caughtUp, wiped, former, election, writes, selfLeaders);
     }
 
     /// @param leader of the epoch that has ended
@@ -78,7 +87,8 @@ public record PartitionPast(
                 leader < 0 && election != null
                         ? new Election(election.before(), election.epochBefore(), atMs)
                         : new Election(leader, epoch, atMs);
-        return new PartitionPast(hasUncleanLeader, caughtUp, wiped, formerLeader, next, writes);
+        return new PartitionPast(
+                hasUncleanLeader, caughtUp, wiped, formerLeader, next, writes, selfLeaders);
     }
 
     public PartitionPast afterLeavingIsr(List<Integer> nodes) {
@@ -90,7 +100,8 @@ public record PartitionPast(
                 wiped,
                 formerLeader,
                 election,
-                writes);
+                writes,
+                selfLeaders);
     }
 
     public PartitionPast afterCopying(int node, Range records) {
@@ -106,7 +117,8 @@ public record PartitionPast(
                 wiped,
                 formerLeader,
                 election,
-                writes);
+                writes,
+                selfLeaders);
     }
 
     public PartitionPast afterWipe(int node) {
@@ -118,7 +130,23 @@ public record PartitionPast(
                         Collections.unmodifiableSet(all),
                         formerLeader,
                         election,
-                        writes)
+                        writes,
+                        selfLeaders)
                 .afterLeavingIsr(List.of(node));
+    }
+
+    public PartitionPast afterRole(int node, boolean leads) {
+        Set<Integer> all = new TreeSet<>(selfLeaders);
+        boolean isNews = leads ? all.add(node) : all.remove(node);
+        return isNews
+                ? new PartitionPast(
+                        hasUncleanLeader,
+                        caughtUp,
+                        wiped,
+                        formerLeader,
+                        election,
+                        writes,
+                        List.copyOf(all))
+                : this;
     }
 }

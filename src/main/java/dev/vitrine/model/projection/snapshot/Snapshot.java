@@ -812,6 +812,15 @@ public record Snapshot(
             return outcome == Outcome.CUT
                     || (outcome == Outcome.ANSWERED && !error.equals(Event.ResponseSent.NO_ERROR));
         }
+
+        /// Whether a broker has answered a producer with an error. That the previous transaction is
+        /// still ending is no refusal.
+        public boolean refusesRecords() {
+            return outcome == Outcome.ANSWERED
+                    && isError()
+                    && RequestApi.of(api) == RequestApi.PRODUCE
+                    && (injected || !error.equals("CONCURRENT_TRANSACTIONS"));
+        }
     }
 
     public enum Outcome {
@@ -928,6 +937,19 @@ public record Snapshot(
                                 other.id() == node
                                         || obstacles.isCut(
                                                 LinkEnd.of(node), LinkEnd.of(other.id())));
+    }
+
+    /// The nodes that a cut separates from a node, without those that are cut off from all.
+    public List<Integer> cutPairsOf(int node) {
+        return nodes.stream()
+                .map(NodeView::id)
+                .filter(other ->
+                        other != node
+                                && diagnostics
+                                        .obstacles()
+                                        .isCut(LinkEnd.of(node), LinkEnd.of(other))
+                                && !isCutOff(other))
+                .toList();
     }
 
     /// The partitions that a running client fetches without being a member of a group.

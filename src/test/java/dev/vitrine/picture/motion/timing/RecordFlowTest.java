@@ -188,7 +188,7 @@ final class RecordFlowTest {
                 it.suppressedBatches(),
                 it.appendedRecords(),
                 it.appendedBytes(),
-                new PartitionPast(false, Map.of(), Set.of(), null, null, List.of(write)),
+                new PartitionPast(false, Map.of(), Set.of(), null, null, List.of(write), List.of()),
                 it.age());
     }
 }
