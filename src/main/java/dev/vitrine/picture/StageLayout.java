@@ -75,6 +75,9 @@ public final class StageLayout implements DrawingSource {
     /// The height of a plain card of a client.
     private static final double BAND_MIN = 60;
 
+    /// From this width on, a row of free play has its producer and its consumer beside it.
+    private static final double WHOLE_ROWS_FROM = 620;
+
     private final RecordFlow flow = new RecordFlow();
     private final FreePlayPace pace = new FreePlayPace();
     private final StageMotion motion = new StageMotion();
@@ -126,6 +129,9 @@ public final class StageLayout implements DrawingSource {
 
     /// The selection of the newest layout. The grid scrolls to a new one.
     private @Nullable Subject laidOutSelection;
+
+    /// See [Viewing#keptHues]. The stage of a lesson fills it.
+    private Map<String, List<Integer>> hues = new LinkedHashMap<>();
 
     /// A stage that shows a level even if not everything fits.
     public static StageLayout at(ZoomLevel level) {
@@ -265,6 +271,26 @@ public final class StageLayout implements DrawingSource {
         }
         setFrozen(other.isFrozen);
         setNarrow(other.isNarrow);
+    }
+
+    /// Lets partitions keep the colours that they have on the stage of a lesson.
+    public void keepHuesOf(StageLayout lesson) {
+        hues = lesson.hues;
+    }
+
+    private void noteHues(StageScene scene) {
+        hues.keySet()
+                .retainAll(
+                        scene.snapshot().topics().stream()
+                                .map(Snapshot.TopicView::topicId)
+                                .toList());
+        scene.topics()
+                .forEach(topic ->
+                        hues.put(
+                                topic.topicId(),
+                                topic.partitions().stream()
+                                        .map(each -> scene.hue(each.id()))
+                                        .toList()));
     }
 
     /// The state in the newest drawing. It may be behind the cluster.
@@ -460,6 +486,9 @@ public final class StageLayout implements DrawingSource {
             return Pins.onChart(
                     new GroupsSideBySide(input, scene, contents, measure).draw(), scene, measure);
         }
+        if (needs != null) {
+            noteHues(scene);
+        }
         StageDrawing there = arranged(scene, input, measure);
         shown = there.arrangement().level();
         rested = there;
@@ -476,7 +505,8 @@ public final class StageLayout implements DrawingSource {
                         isNarrow,
                         opened,
                         List.of(),
-                        new LinkedHashMap<>(scrolled));
+                        new LinkedHashMap<>(scrolled),
+                        hues);
         return new StageScene(snapshot, nowMs, options, needs, viewing, flow.ways());
     }
 
@@ -487,7 +517,9 @@ public final class StageLayout implements DrawingSource {
         CardFit fit = fit(scene, input.width(), input.height(), measure);
         StageGeometry cards = fit.cards();
         if (cards == null) {
-            return asGrid(scene, input, measure);
+            boolean hasWholeRows =
+                    isNarrow && !options.isLesson() && input.width() >= WHOLE_ROWS_FROM;
+            return asGrid(hasWholeRows ? scene.wide() : scene, input, measure);
         }
         StageGeometry geometry = fit.withRoomForLanes(cards);
         return CardStage.draw(input, scene, contents, geometry, received, measure);
@@ -534,7 +566,7 @@ public final class StageLayout implements DrawingSource {
                 width,
                 height,
                 view,
-                isNarrow ? bands(scene, width, measure) : new StageGeometry.Bands(0, 0),
+                scene.isNarrow() ? bands(scene, width, measure) : new StageGeometry.Bands(0, 0),
                 measure);
     }
 

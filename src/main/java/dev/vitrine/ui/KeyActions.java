@@ -4,6 +4,7 @@ import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.model.fault.Fault;
 import dev.vitrine.model.projection.snapshot.FrameTraffic.Held;
+import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.shapes.RecordHighlight;
@@ -52,6 +53,15 @@ record KeyActions(
     @Override
     public void togglePauseOfBroker() {
         menu.runOnSelected("pause", "resume");
+    }
+
+    @Override
+    public void togglePlug() {
+        Snapshot now = model.snapshot();
+        int node = model.selectedNode();
+        boolean isCut =
+                now.node(node) != null && (now.isCutOff(node) || !now.cutPairsOf(node).isEmpty());
+        menu.runOnSelected(isCut ? "reconnect" : "cut-from-brokers");
     }
 
     @Override

@@ -41,6 +41,9 @@ final class Keys {
         /// Pauses the selected broker, or resumes it.
         void togglePauseOfBroker();
 
+        /// Cuts the selected broker off from the others, or reconnects it.
+        void togglePlug();
+
         /// Slows down the selected broker's disk, or repairs it.
         void toggleDisk();
 
@@ -307,6 +310,7 @@ final class Keys {
             case R -> done(run::restart);
             case F -> done(run::togglePauseOfBroker);
             case D -> done(run::toggleDisk);
+            case X -> done(run::togglePlug);
             case E -> done(run::showOffers);
             case G -> done(run::fork);
             case A -> done(run::showAgain);

@@ -25,10 +25,7 @@ record StageClicks(
             switch (button) {
                 case StageButton.AddProducer _ -> bar.askForProducer();
                 case StageButton.AddConsumer _ -> bar.askForConsumer();
-                case StageButton.Crash(String client) ->
-                        offers.run(new Subject.OfClient(client), "kill");
-                case StageButton.Restart(String client) ->
-                        offers.run(new Subject.OfClient(client), "restart");
+                case StageButton.Offer(Subject thing, String id) -> offers.run(thing, id);
                 case StageButton.More more -> list(element.id(), more);
             }
             return true;

@@ -349,6 +349,7 @@ public final class VitrineWindow implements AutoCloseable {
 
         StageClicks clicks = new StageClicks(view.stage(), bar, panels, records, stageMenu);
         view.layout().setOnPress(clicks::press);
+        layout.shareHuesWith(view.layout());
         view.flow().setOnPress(clicks::press);
         FreePlaySides sides = new FreePlaySides(forks, view, lessons, popovers);
         timeBar.onSides(() -> sides.choose(bar.clusterMenu()));

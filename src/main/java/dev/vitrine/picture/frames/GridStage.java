@@ -213,11 +213,17 @@ public final class GridStage implements Arrangement {
                 scene.isNarrow()
                         ? clients.draw(producersAbove, consumersBelow())
                         : hasProducers()
-                                ? clients.drawProducers(besideRows(), true)
+                                ? clients.drawProducers(besideRows(), true, model.visitors())
                                 : new ClientPlaces();
+        List<StageClient> unseen =
+                hasProducers()
+                        ? clients.drawVisitors(producers, model.visitors())
+                        : Stream.concat(StageClient.left(scene).stream(), model.visitors().stream())
+                                .distinct()
+                                .toList();
         clients.addNotes(placer, model.rules()::ofClientAndRequests);
         GridWires wires = new GridWires(model, frame, windows, writers(places), places);
-        wires.draw(layers.below(), placer);
+        wires.draw(layers.below(), above, placer);
         routes = wires;
         new HeldOnLanes(above, scene, wires, placer.taken()).draw(input.palette());
         if (!scene.isNarrow() && model.readers().isEmpty() && scene.options().showsInternals()) {
@@ -226,7 +232,7 @@ public final class GridStage implements Arrangement {
             Box box = new Box(column.x(), column.y(), column.width(), empty.height());
             empty.draw(above, box, highlight, places);
         }
-        lastLine(above, input.palette());
+        lastLine(above, input.palette(), unseen);
 
         double height = bottom() + LAST_LINE;
         return layers.finish(this, input.width(), height, model.contents());
@@ -254,13 +260,16 @@ public final class GridStage implements Arrangement {
         return producers.width() > 0 || producersAbove.height() > 0;
     }
 
-    /// The producers stand beside the rows, unless they need more height.
+    /// In free play the producers stand beside the first rows, however many rows follow.
     private Box besideRows() {
-        double rows =
-                frame.rows().isEmpty() || scene.options().isLesson()
-                        ? producers.bottom()
-                        : frame.rows().getLast().bottom();
-        double height = Math.max(rows - producers.y(), (scene.left().size() + 1) * PRODUCER_HEIGHT);
+        long count =
+                StageClient.left(scene).stream()
+                        .filter(each -> !model.visitors().contains(each))
+                        .count();
+        double height =
+                scene.options().isLesson()
+                        ? producers.height()
+                        : (Math.max(1, count) + 1) * PRODUCER_HEIGHT;
         return new Box(
                 producers.x(),
                 producers.y(),
@@ -336,7 +345,8 @@ public final class GridStage implements Arrangement {
         return writers;
     }
 
-    private void lastLine(DrawingBuilder drawing, Palette palette) {
+    /// @param unseen the clients without a card
+    private void lastLine(DrawingBuilder drawing, Palette palette, List<StageClient> unseen) {
         Box brokers = frame.allBrokers();
         Box line = new Box(brokers.x(), noteLine().y(), brokers.width(), LAST_LINE);
         // The window has its zoom in the corner at the right.
@@ -359,13 +369,8 @@ public final class GridStage implements Arrangement {
             new Legend(drawing, palette, legend).ofReplicas();
         }
         List<StageButton.Hidden> hidden = new ArrayList<>();
-        if (!hasProducers()) {
-            StageClient.left(scene)
-                    .forEach(each ->
-                            hidden.add(
-                                    new StageButton.Hidden(
-                                            each.name(), new Subject.OfClient(each.name()))));
-        }
+        unseen.forEach(each ->
+                hidden.add(new StageButton.Hidden(each.name(), new Subject.OfClient(each.name()))));
         for (GridGroup each : frame.hidden()) {
             Subject subject = Objects.requireNonNull(each.element().subject());
             hidden.add(new StageButton.Hidden(each.name(), subject));

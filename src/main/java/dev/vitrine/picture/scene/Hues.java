@@ -2,6 +2,7 @@ package dev.vitrine.picture.scene;
 
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.model.projection.snapshot.Snapshot.TopicView;
+import dev.vitrine.picture.shapes.Ink;
 
 import java.util.HashMap;
 import java.util.List;
@@ -12,22 +13,37 @@ import java.util.Map;
 /// @param ordinals of the topics
 /// @param firstRows the hue of each topic's first row, where the rows are counted through
 /// @param coloursTopics whether all partitions of a topic have one colour
+/// @param kept those that a lesson has given, by topic
 record Hues(
         Map<String, Integer> ordinals,
         Map<String, Integer> firstRows,
+        Map<String, List<Integer>> kept,
         boolean coloursTopics,
         boolean isLesson) {
+    /// The last hue belongs to the first group.
+    private static final int OF_LOGS = Ink.HUES - 1;
+
     private static final int PER_TOPIC = 3;
 
-    /// With more partitions, each topic has one colour.
+    /// With more partitions in a chapter, each topic has one colour.
     private static final int COLOURED_PARTITIONS_MAX = 6;
 
-    /// @param inARow topics that stand side by side. All have as many partitions as the first
-    static Hues of(StageScene scene, List<String> inARow) {
+    /// Topics that stand side by side all have as many partitions as the first.
+    static Hues of(StageScene scene, Viewing viewing) {
+        List<String> inARow = viewing.topicsInARow();
+        Map<String, List<Integer>> kept = new HashMap<>();
+        scene.topics()
+                .forEach(topic ->
+                        kept.put(
+                                topic.name(),
+                                viewing.keptHues().getOrDefault(topic.topicId(), List.of())));
         Map<String, Integer> ordinals = new HashMap<>();
         scene.snapshot().topics().forEach(topic -> ordinals.put(topic.name(), topic.ordinal()));
         Map<String, Integer> firstRows = new HashMap<>();
-        boolean coloursTopics = scene.rowsOfChapter() > COLOURED_PARTITIONS_MAX;
+        boolean coloursTopics =
+                scene.options().isLesson()
+                        ? scene.rowsOfChapter() > COLOURED_PARTITIONS_MAX
+                        : scene.snapshot().isWatched();
         if (!inARow.isEmpty()) {
             TopicView first = scene.snapshot().topic(inARow.getFirst());
             int partitions = first == null ? 1 : first.partitions().size();
@@ -36,6 +52,7 @@ record Hues(
                 firstRows.put(inARow.get(i), coloursTopics ? i : i * partitions);
             }
         } else if (!coloursTopics
+                && scene.options().isLesson()
                 && scene.rowsOfChapter() > PER_TOPIC
                 && scene.leftOut().keepsChapter()) {
             int row = 0;
@@ -47,10 +64,12 @@ record Hues(
                                 scene.outlook().logs().partitions().getOrDefault(topic.name(), 0));
             }
         }
-        return new Hues(ordinals, firstRows, coloursTopics, scene.options().isLesson());
+        return new Hues(ordinals, firstRows, kept, coloursTopics, scene.options().isLesson());
     }
 
-    /// A lesson takes the later hues only where the first ones are too few.
+    /// A lesson takes the later hues only where the first ones are too few. In free play a hue
+    /// depends on nothing that can change: the partitions of the first topic take the hues in turn,
+    /// and each other topic has one.
     int of(TopicPartition id) {
         int topic = ordinals.getOrDefault(id.topic(), 0);
         int partition = coloursTopics ? 0 : id.partition();
@@ -60,6 +79,9 @@ record Hues(
         if (isLesson) {
             return partition < PER_TOPIC ? (topic + partition) % PER_TOPIC : partition;
         }
-        return coloursTopics ? topic : topic * PER_TOPIC + partition;
+        List<Integer> given = kept.getOrDefault(id.topic(), List.of());
+        return id.partition() < given.size()
+                ? given.get(id.partition())
+                : Math.floorMod(topic == 0 ? partition : topic * PER_TOPIC, OF_LOGS);
     }
 }

@@ -11,6 +11,7 @@ import dev.vitrine.model.fault.Links;
 import dev.vitrine.model.projection.fold.SettingsFold;
 import dev.vitrine.model.projection.snapshot.FrameTraffic.Held;
 import dev.vitrine.model.projection.snapshot.Obstacles.LinkFault;
+import dev.vitrine.model.projection.snapshot.PartitionPast;
 import dev.vitrine.model.projection.snapshot.RequestApi;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
@@ -31,6 +32,9 @@ import java.util.stream.Stream;
 /// What the signs of replication need to know about a partition.
 public record Replication(StageScene scene, PartitionView partition) {
     private static final int FETCH = Fault.apiNames().indexOf(RequestApi.FETCH.name());
+
+    /// A broker hears of an election within this time, unless something stops it.
+    private static final long HEARD_MS = 300;
 
     /// The only partition of the stage, if it has several replicas. Then a broker's card stands for
     /// its replica.
@@ -55,6 +59,16 @@ public record Replication(StageScene scene, PartitionView partition) {
                 .filter(node -> node != partition.leader())
                 .filter(node -> scene.isUp(node) && scene.isUp(partition.leader()))
                 .toList();
+    }
+
+    /// Whether a broker was replaced as the leader, and does not know it.
+    public boolean thinksItLeads(int node) {
+        PartitionPast.Election election = partition.past().election();
+        return node != partition.leader()
+                && partition.past().selfLeaders().contains(node)
+                && election != null
+                && (scene.snapshot().atMs() - election.atMs() >= HEARD_MS
+                        || scene.snapshot().isCutOff(node));
     }
 
     /// Whether a fault holds or cuts the fetches of a running follower.

@@ -58,6 +58,7 @@ public final class StageScene {
     private final @Nullable TopicPartition opened;
     private final List<Pipeline> pipelines;
     private final Traces traces;
+    private final ClientTraffic traffic;
     private final Viewing viewing;
     private final List<PartitionView> partitions;
 
@@ -91,6 +92,7 @@ public final class StageScene {
         this.options = options;
 
         this.traces = new Traces(snapshot, nowMs, !options.isLesson());
+        this.traffic = new ClientTraffic(this);
         this.shownGroups = new ShownGroups(snapshot, references().toList(), outlook);
         this.brokers = snapshot.nodes().stream().filter(NodeView::broker).toList();
         this.controllers = ShownControllers.of(this);
@@ -129,7 +131,7 @@ public final class StageScene {
             }
         }
         this.partitions = topics.stream().flatMap(topic -> topic.partitions().stream()).toList();
-        this.hues = Hues.of(this, viewing.topicsInARow());
+        this.hues = Hues.of(this, viewing);
         this.pipelines = Pipeline.of(snapshot, options);
         for (ClientView client : clients()) {
             if (pipelines.stream().anyMatch(each -> each.writer().name().equals(client.name()))) {
@@ -183,6 +185,10 @@ public final class StageScene {
 
     public Traces traces() {
         return traces;
+    }
+
+    public ClientTraffic traffic() {
+        return traffic;
     }
 
     public Outlook outlook() {
@@ -312,6 +318,11 @@ public final class StageScene {
                 snapshot, nowMs, options, needs, viewing.withTopicsInARow(shown), ways);
     }
 
+    /// The same with the clients beside the brokers.
+    public StageScene wide() {
+        return new StageScene(snapshot, nowMs, options, needs, viewing.wide(), ways);
+    }
+
     /// Whether a producer is on the stage, or will be in this chapter.
     public boolean hasProducers() {
         return !StageClient.left(this).isEmpty()
@@ -379,7 +390,9 @@ public final class StageScene {
 
     /// Whether records or an answer travel between a client and a broker.
     public boolean isOnItsWay(String client) {
-        return ways.stream().anyMatch(way -> way.client().equals(client));
+        return ways.stream()
+                .anyMatch(way ->
+                        way.client().equals(client) && way.kind() != RecordFlow.Kind.REFUSAL);
     }
 
     private static boolean isRead(Way way, TopicPartition id) {

@@ -16,6 +16,7 @@ import java.util.Map;
 /// @param opened the only partition to show; null for all
 /// @param topicsInARow the topics of a chart that has them side by side
 /// @param scrolled the first offset in view, for each log that the user has scrolled back
+/// @param keptHues those that a lesson gave the partitions, by the id of their topic
 public record Viewing(
         boolean isStill,
         long pulsingEndMs,
@@ -23,11 +24,18 @@ public record Viewing(
         boolean isNarrow,
         @Nullable TopicPartition opened,
         List<String> topicsInARow,
-        Map<TopicPartition, Long> scrolled) {
+        Map<TopicPartition, Long> scrolled,
+        Map<String, List<Integer>> keptHues) {
     public static final Viewing STILL =
-            new Viewing(true, Long.MAX_VALUE, false, false, null, List.of(), Map.of());
+            new Viewing(true, Long.MAX_VALUE, false, false, null, List.of(), Map.of(), Map.of());
 
     Viewing withTopicsInARow(List<String> topics) {
-        return new Viewing(isStill, pulsingEndMs, isExplored, isNarrow, opened, topics, scrolled);
+        return new Viewing(
+                isStill, pulsingEndMs, isExplored, isNarrow, opened, topics, scrolled, keptHues);
+    }
+
+    Viewing wide() {
+        return new Viewing(
+                isStill, pulsingEndMs, isExplored, false, opened, topicsInARow, scrolled, keptHues);
     }
 }

@@ -276,6 +276,11 @@ public final class LessonLayout {
         layout.setNarrow(isNarrow);
     }
 
+    /// Lets the stage of free play show the cluster of a lesson in the same colours.
+    public void shareHuesWith(StageLayout free) {
+        free.keepHuesOf(layout);
+    }
+
     public LessonView view() {
         return view;
     }

@@ -5,6 +5,7 @@ import dev.vitrine.model.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.model.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.picture.frames.grid.GroupBar;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawnElement;
@@ -15,10 +16,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// What the user drags over the stage: a replica, or the committed offset of a group in its log.
+/// What the user drags over the stage: a replica, or the committed offset of a group.
 ///
 /// @param group empty for a replica
-public record Dragged(Subject.OfReplica replica, String group) {
+/// @param isOnBar whether the offset moves on the group's bar, and not in the log
+public record Dragged(Subject.OfReplica replica, String group, boolean isOnBar) {
     /// What happens if the user lets go here.
     ///
     /// @param place the part of the drawing that it goes to
@@ -26,6 +28,12 @@ public record Dragged(Subject.OfReplica replica, String group) {
 
     /// Empty if nothing can be dragged from this point.
     public static Optional<Dragged> at(Drawing drawing, double x, double y) {
+        for (DrawnElement each : drawing.elements()) {
+            // The line of the offset reaches beyond the ends of its bar.
+            if (each.value() instanceof GroupBar bar && each.bounds().inset(-3).contains(x, y)) {
+                return Optional.of(new Dragged(bar.replica(), bar.group(), true));
+            }
+        }
         List<DrawnElement> under =
                 drawing.elements().stream().filter(each -> each.bounds().contains(x, y)).toList();
         for (DrawnElement each : under) {
@@ -33,13 +41,22 @@ public record Dragged(Subject.OfReplica replica, String group) {
                 return first(Subject.OfReplica.class, meaning.about().stream())
                         .flatMap(replica ->
                                 first(Subject.OfGroup.class, meaning.about().stream())
-                                        .map(its -> new Dragged(replica, its.group())));
+                                        .map(its ->
+                                                new Dragged(
+                                                        replica,
+                                                        its.group(),
+                                                        meaning.offsets() == null
+                                                                && barOf(
+                                                                                drawing,
+                                                                                replica,
+                                                                                its.group())
+                                                                        .isPresent())));
             }
         }
         return first(
                         Subject.OfReplica.class,
                         under.stream().flatMap(each -> Stream.ofNullable(each.subject())))
-                .map(replica -> new Dragged(replica, ""));
+                .map(replica -> new Dragged(replica, "", false));
     }
 
     private static <T> Optional<T> first(Class<T> kind, Stream<Subject> things) {
@@ -51,6 +68,9 @@ public record Dragged(Subject.OfReplica replica, String group) {
         PartitionView partition = offers.now().partition(replica.topic(), replica.partition());
         if (partition == null || !partition.replicas().contains(replica.node())) {
             return Optional.empty();
+        }
+        if (isOnBar) {
+            return overBar(drawing, x, offers, partition);
         }
         return group.isEmpty()
                 ? overBroker(drawing, x, y, offers, partition)
@@ -119,5 +139,35 @@ public record Dragged(Subject.OfReplica replica, String group) {
                         offers.checked(
                                 new GroupOffers(offers, reader).resetTo(partition.id(), offset)),
                         gap));
+    }
+
+    private static Optional<DrawnElement> barOf(
+            Drawing drawing, Subject.OfReplica replica, String group) {
+        return drawing.elements().stream()
+                .filter(each ->
+                        each.value() instanceof GroupBar bar
+                                && bar.replica().equals(replica)
+                                && bar.group().equals(group))
+                .findFirst();
+    }
+
+    private Optional<Drop> overBar(
+            Drawing drawing, double x, Offers offers, PartitionView partition) {
+        GroupView reader = offers.now().group(group);
+        DrawnElement element = barOf(drawing, replica, group).orElse(null);
+        if (reader == null
+                || reader.isShared()
+                || element == null
+                || !(element.value() instanceof GroupBar bar)) {
+            return Optional.empty();
+        }
+        Box box = element.bounds();
+        long offset = bar.offsetAt(box, x);
+        return Optional.of(
+                new Drop(
+                        new Subject.OfGroup(group),
+                        offers.checked(
+                                new GroupOffers(offers, reader).resetTo(partition.id(), offset)),
+                        new Box(bar.x(box, offset), box.y(), 0, box.height()).inset(-2)));
     }
 }

@@ -42,6 +42,7 @@ public final class KeysSheet extends VBox {
                     new Row("S", english("stop it cleanly")),
                     new Row("R", english("restart it; in a lesson show the step again")),
                     new Row("F", english("pause it, or resume it")),
+                    new Row("X", english("cut the selected broker off, or reconnect it")),
                     new Row("D", english("slow down its disk, or repair it")),
                     new Row(english("Del"), english("remove the selected broker, client or group")),
                     new Row("A", english("show the latest failover or rebalance again")),

@@ -477,12 +477,7 @@ public final class CardHeader {
     private double buttons(double y) {
         List<Button> buttons = buttons();
         if (isNarrow() && !buttons.isEmpty()) {
-            buttons =
-                    List.of(
-                            buttons.get(
-                                    node.state() == NodeState.PAUSED && !options().isLesson()
-                                            ? 1
-                                            : 0));
+            buttons = buttons.stream().filter(each -> each.verb() != Verb.PAUSE).limit(1).toList();
         }
         double pitch = buttonSize() + BUTTON_GAP;
         double left = card.right() - padding + 3 - buttons.size() * pitch + BUTTON_GAP;
@@ -521,17 +516,16 @@ public final class CardHeader {
             return buttons;
         }
         if (node.state() == NodeState.PAUSED) {
-            buttons.add(new Button(Verb.RESUME, Shape.Glyph.TRIANGLE, say("Resume %s", what)));
+            buttons.addFirst(new Button(Verb.RESUME, Shape.Glyph.TRIANGLE, say("Resume %s", what)));
         } else if (node.state() == NodeState.RUNNING && hasRoom) {
-            buttons.add(
+            buttons.addFirst(
                     new Button(
                             Verb.PAUSE,
                             Shape.Glyph.BARS,
                             say("Pause %s: it stops answering", what)));
         }
-        if (node.isUp() || hasRoom) {
-            buttons.add(new Button(Verb.MORE, Shape.Glyph.DOTS, say("More actions for %s", what)));
-        }
+        // With this one always there, the button that restarts is where the one that kills was.
+        buttons.add(new Button(Verb.MORE, Shape.Glyph.DOTS, say("More actions for %s", what)));
         return buttons;
     }
 

@@ -100,7 +100,7 @@ public final class ClientColumns {
 
     /// @return where the cards are
     public ClientPlaces draw(Box producers, Box consumers) {
-        drawProducers(producers, options.showsInternals());
+        drawProducers(producers, options.showsInternals(), List.of());
         if (scene.isNarrow()) {
             drawBand(consumers, false);
         } else {
@@ -223,14 +223,49 @@ public final class ClientColumns {
 
     /// @param isBrief whether the cards have only the notes that a text refers to, and stay in
     ///   their column
-    public ClientPlaces drawProducers(Box whole, boolean isBrief) {
+    /// @param visitors they are left to [#drawVisitors]
+    public ClientPlaces drawProducers(Box whole, boolean isBrief, List<StageClient> visitors) {
         Box left = column(whole);
         if (scene.isNarrow()) {
             drawBand(whole, true);
         } else {
-            draw(left, producers(left, isBrief), true, isBrief);
+            draw(left, producers(left, isBrief, visitors), true, isBrief);
         }
         return places;
+    }
+
+    /// Draws cards into the room that the producers have left, from the bottom up. A selected one
+    /// comes first, and then the newest.
+    ///
+    /// @return those without room
+    public List<StageClient> drawVisitors(Box whole, List<StageClient> visitors) {
+        double top =
+                scene.left().stream()
+                                .flatMap(each -> Stream.ofNullable(places.left(each.name())))
+                                .mapToDouble(Box::bottom)
+                                .max()
+                                .orElse(whole.centreY())
+                        + GAP_MIN;
+        double bottom = column(whole).bottom();
+        List<StageClient> hidden = new ArrayList<>();
+        for (StageClient client :
+                visitors.reversed().stream()
+                        .sorted(Comparator.comparing(each -> !each.isLit(highlight)))
+                        .toList()) {
+            ClientCard card = summary.card(client, ClientDetail.SHORT, 0, whole.width());
+            if (bottom - card.height() < top) {
+                hidden.add(client);
+                continue;
+            }
+            // Nothing travels to a consumer on this side of the stage.
+            card.draw(
+                    drawing,
+                    new Box(whole.x(), bottom - card.height(), whole.width(), card.height()),
+                    highlight,
+                    client.kind() == StageClient.Kind.CONSUMER ? new ClientPlaces() : places);
+            bottom -= card.height() + GAP_MIN;
+        }
+        return hidden;
     }
 
     private Box column(Box whole) {
@@ -239,8 +274,9 @@ public final class ClientColumns {
     }
 
     /// The notes go first, and then details. Results go only for the cards that a step is about.
-    private List<ColumnItem> producers(Box column, boolean isBrief) {
-        List<StageClient> clients = StageClient.left(scene);
+    private List<ColumnItem> producers(Box column, boolean isBrief, List<StageClient> visitors) {
+        List<StageClient> clients =
+                StageClient.left(scene).stream().filter(each -> !visitors.contains(each)).toList();
         double width = column.width();
         for (int notes = isBrief ? 0 : 1; notes >= 0; notes--) {
             List<ColumnItem> full = producers(clients, ClientDetail.FULL, notes, width);

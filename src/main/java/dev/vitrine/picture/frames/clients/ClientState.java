@@ -16,6 +16,7 @@ import dev.vitrine.model.projection.snapshot.Snapshot.Lag;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.model.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.picture.scene.ClientTraffic;
 import dev.vitrine.picture.scene.Membership;
 import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.picture.scene.StageClient;
@@ -37,6 +38,10 @@ public enum ClientState {
     IDLE(english("idle"), Ink.WARNING_TEXT, false),
     /// It was told to pause, or it has given up its partitions for a rebalance.
     PAUSED(english("paused"), Ink.WARNING_TEXT, true),
+    /// A broker refuses the records of a producer.
+    REFUSED(english("refused"), Ink.DANGER_TEXT, true),
+    /// A producer waits in `send()`, because no broker tells it about its topic.
+    BLOCKED(english("blocked"), Ink.WARNING_TEXT, true),
     /// A static member that has stopped. Its group keeps its place.
     AWAY(english("away"), Ink.WARNING_TEXT, true),
     LEFT(english("left"), Ink.MUTED, false),
@@ -87,6 +92,13 @@ public enum ClientState {
         if (scene.snapshot().isPaused(view)) {
             return PAUSED;
         }
+        // The card of a lesson says that in a sentence.
+        if (client.kind() == StageClient.Kind.PRODUCER
+                && (!scene.options().isLesson()
+                        || scene.options()
+                                .refersTo(Sign.STATE, new Subject.OfClient(view.name())))) {
+            return ofProducer(view, scene.traffic());
+        }
         GroupView group = client.group();
         // The cards of free play are small, and its rebalances are over before they are read.
         if (group == null
@@ -109,6 +121,16 @@ public enum ClientState {
         }
         // The word only tells it from other members.
         return group.members().size() > 1 ? WORKING : null;
+    }
+
+    private static @Nullable ClientState ofProducer(ClientView view, ClientTraffic traffic) {
+        if (traffic.isBlocked(view)) {
+            return BLOCKED;
+        }
+        if (traffic.isRefused(view)) {
+            return REFUSED;
+        }
+        return view.delivery().isPaused() ? PAUSED : null;
     }
 
     private static ClientState ended(ClientView view, Membership membership, StageOptions options) {

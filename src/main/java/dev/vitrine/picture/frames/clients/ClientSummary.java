@@ -15,6 +15,7 @@ import dev.vitrine.picture.frames.parts.CardNote;
 import dev.vitrine.picture.frames.parts.CardPart;
 import dev.vitrine.picture.frames.parts.ClientDetail;
 import dev.vitrine.picture.frames.parts.Countdowns;
+import dev.vitrine.picture.frames.parts.Handle;
 import dev.vitrine.picture.frames.parts.RightsWords;
 import dev.vitrine.picture.scene.BatchSigns;
 import dev.vitrine.picture.scene.ClientColours;
@@ -140,6 +141,10 @@ public record ClientSummary(
             BatchSigns batches = new BatchSigns(scene);
             boolean showsBatch = view.isHere() && batches.showsLingering(view, records > 0);
             parts.addAll(producer.parts(detail, showsBatch));
+            List<Handle> handles = Handle.of(scene, view);
+            if (!handles.isEmpty() && detail == ClientDetail.FULL) {
+                extras.add(new Handle.Row(handles));
+            }
             if (!options.showsInternals()) {
                 Ink ink = ClientColours.ink(client);
                 parts.addAll(new AwaitedCopies(drawing, scene, view, ink, width).parts());

@@ -60,6 +60,11 @@ public record Grid(
         for (NodeView node : frame.brokers()) {
             frame.rows().forEach(row -> cells.draw(row, node));
         }
+        frame.rows().forEach(new CopyWires(this)::draw);
+        frame.rows().forEach(new Piles(this)::draw);
+        if (model.hasNetwork()) {
+            new BrokerNetwork(this).draw();
+        }
         new GroupColumns(this).draw();
         return windows;
     }

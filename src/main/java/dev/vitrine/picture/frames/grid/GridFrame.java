@@ -409,7 +409,15 @@ public final class GridFrame {
         for (int i = 0; i < brokers.size(); i++) {
             boolean beginsRack = i > 0 && !rack(brokers.get(i)).equals(rack(brokers.get(i - 1)));
             x += beginsRack ? GAP : 0;
-            columns.put(brokers.get(i).id(), new Box(x, top(), width, area.bottom() - top()));
+            columns.put(
+                    brokers.get(i).id(),
+                    new Box(
+                            x,
+                            top(),
+                            width,
+                            area.bottom()
+                                    - top()
+                                    - (model.hasNetwork() ? BrokerNetwork.HEIGHT : 0)));
             x += model.joinsBrokers() ? 0 : width + GAP;
         }
     }

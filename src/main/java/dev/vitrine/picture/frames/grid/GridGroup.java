@@ -3,6 +3,7 @@ package dev.vitrine.picture.frames.grid;
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.model.projection.snapshot.Snapshot.TopicView;
 import dev.vitrine.picture.frames.parts.CardPart;
+import dev.vitrine.picture.frames.parts.Handle;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.Ink;
 import dev.vitrine.picture.signs.Note;
@@ -39,16 +40,17 @@ public record GridGroup(
     /// @param isNamed whether a text refers to it
     /// @param notes the most important first
     /// @param parts of its card, by its width. One that has room replaces the note with its id
-    /// @param button kills it while it runs, and else starts it; at any place; null for none
+    /// @param client its id; empty for several, and for one that has not started
     public record Member(
             String name,
+            String client,
             DrawnElement element,
             boolean isHere,
             boolean isNamed,
             boolean isSelected,
             List<Note> notes,
             DoubleFunction<List<CardPart>> parts,
-            @Nullable DrawnElement button) {}
+            List<Handle> handles) {}
 
     /// What a group says in the row of a partition.
     ///

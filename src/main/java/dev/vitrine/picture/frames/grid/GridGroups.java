@@ -48,7 +48,13 @@ record GridGroups(StageScene scene, Highlight highlight, ClientSummary summary) 
     List<GridGroup> all() {
         Map<String, List<StageClient>> groups = new LinkedHashMap<>();
         if (scene.options().showsInternals()) {
-            scene.groups().forEach(group -> groups.put(group.name(), new ArrayList<>()));
+            // A group without members has nothing to show when its topics are deleted.
+            scene.groups().stream()
+                    .filter(group ->
+                            !group.members().isEmpty()
+                                    || !group.lags().isEmpty()
+                                    || highlight.has(new Subject.OfGroup(group.name())))
+                    .forEach(group -> groups.put(group.name(), new ArrayList<>()));
         }
         // The snapshot forgets a closed client after some seconds, but a text may still mean its
         // group.

@@ -4,6 +4,7 @@ import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.cluster.workload.ConsumerPlan;
 import dev.vitrine.lesson.Sign;
+import dev.vitrine.model.projection.snapshot.ClientActivity;
 import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.frames.clients.ClientCard;
@@ -16,7 +17,7 @@ import dev.vitrine.picture.frames.clients.QuotaNotes;
 import dev.vitrine.picture.frames.clients.StaleBadge;
 import dev.vitrine.picture.frames.grid.GridGroup.Member;
 import dev.vitrine.picture.frames.parts.ClientDetail;
-import dev.vitrine.picture.frames.parts.StageButton;
+import dev.vitrine.picture.frames.parts.Handle;
 import dev.vitrine.picture.scene.ClientColours;
 import dev.vitrine.picture.scene.Highlight;
 import dev.vitrine.picture.scene.RecordContents;
@@ -78,6 +79,7 @@ record GridMembers(StageScene scene, Highlight highlight, ClientSummary summary)
         String tip = say("client id %s", client.name());
         return new Member(
                 scene.nameOf(client.name()),
+                client.name(),
                 ClientCard.element(client, scene.options(), tip, GridGroups.NOWHERE)
                         .with(new SignMeaning(null, about, null, ink)),
                 client.isHere(),
@@ -86,34 +88,22 @@ record GridMembers(StageScene scene, Highlight highlight, ClientSummary summary)
                 own,
                 width ->
                         scene.options().showsInternals() ? List.of() : summary.parts(client, width),
-                button(client));
-    }
-
-    /// In free play it kills a consumer of the window, or starts it again.
-    private @Nullable DrawnElement button(StageClient client) {
-        ClientView view = client.view();
-        if (scene.options().isLesson() || view == null || !view.inApp()) {
-            return null;
-        }
-        String name = client.name();
-        String words =
-                say(
-                        view.isHere() ? "Kill %s, as in a crash" : "Start %s again",
-                        scene.nameOf(name));
-        return new DrawnElement(
-                        (view.isHere() ? "crash-" : "restart-") + name,
-                        DrawnElement.Role.BUTTON,
-                        words,
-                        "",
-                        words,
-                        GridGroups.NOWHERE)
-                .with(view.isHere() ? new StageButton.Crash(name) : new StageButton.Restart(name));
+                Handle.of(scene, view));
     }
 
     /// What free play says about a consumer where its card has room.
     private List<Note> internals(StageClient client) {
         Subject subject = new Subject.OfClient(client.name());
         List<Note> all = new ArrayList<>();
+        ClientActivity seen = scene.snapshot().usage().clients().get(client.name());
+        if (seen != null && seen.isReadCommitted() && !scene.snapshot().transactions().isEmpty()) {
+            all.add(
+                    scene.note(
+                            "isolation-" + client.name(),
+                            Look.QUIET,
+                            SignMeaning.of(Sign.ISOLATION, Ink.MUTED, subject),
+                            "read_committed"));
+        }
         StaleBadge stale = StaleBadge.of(scene.snapshot(), client.name(), scene.nowMs());
         if (stale != null && !stale.over()) {
             SignMeaning meaning = SignMeaning.of(Sign.METADATA, Ink.WARNING_TEXT, subject);
@@ -170,6 +160,7 @@ record GridMembers(StageScene scene, Highlight highlight, ClientSummary summary)
         SignMeaning state = SignMeaning.of(Sign.NOTE, Ink.MUTED, subject);
         return new Member(
                 name,
+                "",
                 new DrawnElement(
                                 "outline-" + plan.name(),
                                 DrawnElement.Role.SIGN,
@@ -185,7 +176,7 @@ record GridMembers(StageScene scene, Highlight highlight, ClientSummary summary)
                         scene.note(
                                 "coming-" + plan.name(), Look.QUIET, state, say("not here yet"))),
                 _ -> List.of(),
-                null);
+                List.of());
     }
 
     /// The members of a share group read a partition together, so they have one card.
@@ -232,13 +223,14 @@ record GridMembers(StageScene scene, Highlight highlight, ClientSummary summary)
                                         ? "%s {member|members}"
                                         : "%s {consumer|consumers}",
                                 members.size()),
+                "",
                 isLesson ? element.with(new SignMeaning(null, about, null, head.ink())) : element,
                 true,
                 false,
                 false,
                 notes,
                 _ -> List.of(),
-                null);
+                List.of());
     }
 
     /// The log says who holds which record, and the card has no line for each.

@@ -1,9 +1,11 @@
 package dev.vitrine.picture.frames.grid;
 
 import dev.vitrine.cluster.workload.ConsumerPlan;
+import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
+import dev.vitrine.model.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.model.projection.snapshot.Snapshot.TopicView;
@@ -12,15 +14,21 @@ import dev.vitrine.picture.frames.clients.ClientSummary;
 import dev.vitrine.picture.scene.Highlight;
 import dev.vitrine.picture.scene.NamedRows;
 import dev.vitrine.picture.scene.RecordContents;
+import dev.vitrine.picture.scene.StageClient;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.scene.StepNeeds;
+import dev.vitrine.picture.scene.Visitors;
 import dev.vitrine.picture.signs.rules.SignRules;
 
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// What the grid shows, without pixels.
 ///
 /// @param readers those that get a column
+/// @param visitors the clients that get only room that is left
 /// @param joinsBrokers whether all brokers share one column, which has only the leaders' logs
 public record GridModel(
         StageScene scene,
@@ -28,6 +36,7 @@ public record GridModel(
         Highlight highlight,
         List<TopicView> topics,
         List<GridGroup> readers,
+        List<StageClient> visitors,
         boolean joinsBrokers) {
     /// The followers give way in a chapter that refers to records or offsets, and never to a
     /// broker.
@@ -40,13 +49,107 @@ public record GridModel(
                                 || scene.chapterNames(Sign.LAG, Sign.COMMITTED, Sign.POSITION))
                         && scene.brokers().size() > 1
                         && scene.brokers().stream().allMatch(NodeView::isUp);
+        List<GridGroup> readers =
+                new ArrayList<>(
+                        scene.isNarrow()
+                                ? List.of()
+                                : new GridGroups(scene, highlight, clients).all());
+        List<StageClient> visitors =
+                scene.isExplored() && !scene.isNarrow() ? takeVisitors(scene, readers) : List.of();
         return new GridModel(
                 scene,
                 clients.contents(),
                 highlight,
                 scene.topics().stream().filter(topic -> !topic.partitions().isEmpty()).toList(),
-                scene.isNarrow() ? List.of() : new GridGroups(scene, highlight, clients).all(),
+                readers,
+                visitors,
                 joins);
+    }
+
+    /// Removes their columns from `readers`. Where nobody else is, the first visitor has the usual
+    /// place.
+    private static List<StageClient> takeVisitors(StageScene scene, List<GridGroup> readers) {
+        Visitors visitors = new Visitors(scene);
+        List<GridGroup> visiting =
+                new ArrayList<>(
+                        readers.stream()
+                                .filter(each ->
+                                        !each.isSelected()
+                                                && !each.clients().isEmpty()
+                                                && each.clients().stream().allMatch(visitors::has))
+                                .toList());
+        if (!visiting.isEmpty() && visiting.size() == readers.size()) {
+            visiting.removeFirst();
+        }
+        readers.removeAll(visiting);
+        List<StageClient> left = StageClient.left(scene);
+        boolean hasProducer = left.stream().anyMatch(each -> !visitors.has(each.name()));
+        return Stream.concat(
+                        left.stream().filter(each -> hasProducer && visitors.has(each.name())),
+                        StageClient.right(scene).stream()
+                                .filter(client ->
+                                        visiting.stream()
+                                                .anyMatch(each ->
+                                                        each.clients().contains(client.name()))))
+                .toList();
+    }
+
+    /// The groups whose marks the leader's log has. At most one of them is a consumer group, with a
+    /// flag and ticks: the one that the text names, or the selected one, or the only one.
+    List<GroupView> marked(TopicPartition id) {
+        List<GroupView> shown = scene.shownGroups().shown(id);
+        if (shown.size() <= 1) {
+            return shown;
+        }
+        if (!scene.options().isLesson()) {
+            List<GroupView> withColumn =
+                    scene.groups().stream()
+                            .filter(group ->
+                                    scene.isNarrow()
+                                            ? shown.contains(group)
+                                            : readers.stream()
+                                                    .anyMatch(each ->
+                                                            each.name().equals(group.name())
+                                                                    && each.rows().containsKey(id)))
+                            .toList();
+            return withColumn.stream()
+                    .filter(group ->
+                            withColumn.size() == 1
+                                    || highlight.subjects().stream()
+                                            .anyMatch(thing -> isOf(group, thing)))
+                    .limit(1)
+                    .toList();
+        }
+        List<GroupView> plain = shown.stream().filter(group -> !group.isShared()).toList();
+        Stream<GroupView> named =
+                scene.options().references().stream()
+                        .sorted(Comparator.comparing(each -> each.sign() == null))
+                        .flatMap(each -> each.subjects().stream())
+                        .flatMap(thing -> plain.stream().filter(group -> isOf(group, thing)));
+        List<GroupView> meant =
+                plain.stream().filter(group -> plain.size() == 1 || scene.isAbout(group)).toList();
+        return Stream.concat(
+                        Stream.concat(named, meant.stream().filter(_ -> meant.size() == 1))
+                                .limit(1),
+                        shown.stream().filter(GroupView::isShared))
+                .toList();
+    }
+
+    private boolean isOf(GroupView group, Subject thing) {
+        return thing.equals(new Subject.OfGroup(group.name()))
+                || (thing instanceof Subject.OfMember member && member.group().equals(group.name()))
+                || scene.snapshot().clients().stream()
+                        .anyMatch(each ->
+                                each.group().equals(group.name())
+                                        && thing.equals(new Subject.OfClient(each.name())));
+    }
+
+    /// Whether the brokers' network is drawn below them.
+    boolean hasNetwork() {
+        return !scene.options().isLesson()
+                && !scene.isNarrow()
+                && !scene.snapshot().isWatched()
+                && scene.brokers().size() > 1;
     }
 
     public SignRules rules() {

@@ -1,7 +1,7 @@
 package dev.vitrine.picture.frames.grid;
 
 import dev.vitrine.engine.event.TopicPartition;
-import dev.vitrine.model.projection.snapshot.Snapshot;
+import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.model.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.model.projection.snapshot.Snapshot.ReplicaView;
@@ -9,8 +9,10 @@ import dev.vitrine.picture.frames.parts.ClientPlaces;
 import dev.vitrine.picture.frames.parts.RecordStrip;
 import dev.vitrine.picture.frames.wires.Routes;
 import dev.vitrine.picture.logs.OffsetWindow;
+import dev.vitrine.picture.scene.ClientTraffic;
 import dev.vitrine.picture.scene.GroupProgress;
 import dev.vitrine.picture.scene.ProgressFinder;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.scene.ZoomLevel;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawingBuilder;
@@ -26,10 +28,12 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// The wires of the grid, and the routes of what travels on them. A producer's wire leads to a line
 /// that joins the rows of its topic. From there a record travels along its row.
@@ -57,7 +61,7 @@ public final class GridWires implements Routes {
     private final RowWindows windows;
     private final ClientPlaces places;
 
-    /// Where the consumers' wire starts, for each row whose groups all read at one offset.
+    /// Where the consumers' wire starts, for each row with one group.
     private final Map<TopicPartition, Double> wireStarts = new HashMap<>();
 
     public GridWires(
@@ -73,7 +77,9 @@ public final class GridWires implements Routes {
         this.writers = writers;
     }
 
-    public void draw(DrawingBuilder drawing, Placer placer) {
+    /// @param above gets the marks on the wires
+    public void draw(DrawingBuilder drawing, DrawingBuilder above, Placer placer) {
+        WireMarks marks = new WireMarks(model.scene(), frame, above, placer);
         for (GridFrame.TopicPlace topic : frame.topics()) {
             boolean isWritten = false;
             for (Writer writer : writers) {
@@ -94,10 +100,21 @@ public final class GridWires implements Routes {
                                 BUS));
             }
             for (GridRow row : topic.rows()) {
+                List<ClientTraffic.Wire> in = row.isFolded() ? List.of() : ofProducers(row);
                 if (row.isLarge() && !row.isFolded()) {
-                    lanes(drawing, placer, row, isWritten);
+                    lanesIn(drawing, placer, marks, row, in);
                 } else {
                     guide(drawing, row, isWritten);
+                    in.stream()
+                            .filter(wire -> wire.isCut() && frame.hasColumn(wire.node()))
+                            .forEach(wire ->
+                                    marks.cut(
+                                            frame.cells(row, wire.node()).x() - INSET,
+                                            row.laneIn()));
+                }
+                marks.ofProducers(row, in);
+                if (!row.isFolded() && !model.scene().snapshot().isWatched()) {
+                    lanesOut(drawing, placer, marks, row);
                 }
             }
         }
@@ -162,78 +179,149 @@ public final class GridWires implements Routes {
         }
     }
 
-    private void lanes(DrawingBuilder drawing, Placer placer, GridRow row, boolean isWritten) {
-        int leader = row.partition().leader();
-        if (!frame.hasColumn(leader)) {
-            return;
-        }
-        boolean isUp = model.scene().isUp(leader);
-        Box cells = frame.cells(row, leader);
-        if (isWritten) {
-            Snapshot now = model.scene().snapshot();
-            int target =
-                    now.clients().stream()
-                            .mapToInt(each -> now.formerLeaderFor(each, row.partition()))
-                            .filter(frame::hasColumn)
-                            .findFirst()
-                            .orElse(leader);
-            Point turn = new Point(last(row, target, 0).centreX(), row.laneIn());
-            Tint tint = isUp && target == leader ? tint(row, SHARE) : Tint.of(Ink.DANGER);
-            path(
-                    drawing,
-                    List.of(new Point(frame.busX(), turn.y()), turn),
-                    tint,
-                    isUp ? Shape.Dash.SOLID : Shape.Dash.DASHED);
-            if (target == leader || !row.isSpread()) {
-                placer.addLast(() -> towards(drawing, placer.taken(), turn, cells.y(), tint));
-            }
-        }
-        double x = readersX(row);
-        if (isUp && x > 0) {
+    private List<ClientTraffic.Wire> ofProducers(GridRow row) {
+        StageScene scene = model.scene();
+        return writers.stream()
+                .filter(each ->
+                        !each.isRefused && each.topics.contains(row.partition().id().topic()))
+                .flatMap(each -> Stream.ofNullable(scene.snapshot().client(each.name)))
+                .map(client -> scene.traffic().ofProducer(client, row.partition()))
+                .toList();
+    }
 
-            Tint tint = tint(row, SHARE);
-            OffsetWindow window = windows.of(row, cells);
-            double y = row.laneOut() - 1;
-            SortedSet<Long> offsets = readOffsets(row.partition());
-            double start = before(window, offsets.first());
-            if (offsets.size() == 1) {
-                wireStarts.put(row.partition().id(), start);
+    /// Producers share the lane of a row. One that is cut off while others get through has a lane
+    /// above it.
+    private void lanesIn(
+            DrawingBuilder drawing,
+            Placer placer,
+            WireMarks marks,
+            GridRow row,
+            List<ClientTraffic.Wire> wires) {
+        boolean isShared = wires.stream().anyMatch(each -> !each.isCut());
+        Set<Point> drawn = new HashSet<>();
+        for (ClientTraffic.Wire wire : wires) {
+            if (!frame.hasColumn(wire.node())) {
+                continue;
             }
-            // It comes last, so that it takes no room from the marks right above it.
-            placer.addLast(() ->
-                    path(
-                            drawing,
-                            List.of(new Point(start, y), new Point(x, y)),
-                            tint,
-                            Shape.Dash.SOLID));
-            // The wire of a group that reads older records than those in view comes from the edge.
-            for (long offset : offsets.tailSet(window.from())) {
-                Point turn = new Point(before(window, offset), y);
-                placer.addLast(() -> towards(drawing, placer.taken(), turn, cells.bottom(), tint));
+            Point turn =
+                    wire.isCut()
+                            ? new Point(
+                                    frame.column(wire.node()).x() + GridFrame.BUS,
+                                    row.laneIn() - (isShared ? WireMarks.BAR / 2 + INSET : 0))
+                            : new Point(last(row, wire.node(), 0).centreX(), row.laneIn());
+            marks.end(wire, turn);
+            if (!drawn.add(turn)) {
+                continue;
             }
+            boolean isUp = model.scene().isUp(wire.node());
+            Tint tint = isUp ? tint(row, SHARE) : Tint.of(Ink.DANGER);
+            Shape.Dash dash = isUp ? Shape.Dash.SOLID : Shape.Dash.DASHED;
+            Box cells = frame.cells(row, wire.node());
+            Point start = new Point(frame.busX(), turn.y());
+            if (wire.isCut()) {
+                path(drawing, List.of(new Point(start.x(), row.laneIn()), start, turn), tint, dash);
+                marks.cut(turn.x(), turn.y());
+                continue;
+            }
+            placer.taken().reserve(Box.around(start.x(), turn.y(), turn.x(), turn.y(), 0.5));
+            placer.addLast(() -> {
+                Point free = pastWords(placer.taken(), turn, cells);
+                path(drawing, List.of(start, free), tint, dash);
+                towards(
+                        drawing,
+                        placer.taken(),
+                        free,
+                        cells.y() > turn.y() ? cells.y() : cells.bottom(),
+                        tint);
+            });
         }
     }
 
-    /// The offsets that the groups of a partition read next, as their marks say. Without any, it is
-    /// the high watermark, because nobody reads beyond it.
-    private SortedSet<Long> readOffsets(PartitionView partition) {
-        ProgressFinder finder = new ProgressFinder(model.scene(), model.contents());
-        SortedSet<Long> offsets = new TreeSet<>();
-        for (GroupView group : model.scene().shownGroups().shown(partition.id())) {
-            GroupProgress progress = finder.of(group, partition.id());
+    /// The nearest point of the lane from which a wire reaches the cells, and does not end in a
+    /// flag or a word.
+    private static Point pastWords(TakenPlaces taken, Point turn, Box cells) {
+        for (double apart = 0; apart < cells.width() && cells.y() > turn.y(); apart += 2 * INSET) {
+            for (double x : List.of(turn.x() + apart, turn.x() - apart)) {
+                if (cells.x() < x
+                        && x < cells.right()
+                        && taken.hasOnlyLines(new Box(x - 1, turn.y() + 2 * INSET, 2, 3 * INSET))) {
+                    return new Point(x, turn.y());
+                }
+            }
+        }
+        return turn;
+    }
+
+    /// The wire of each group starts at the broker from which its member fetches.
+    private void lanesOut(DrawingBuilder drawing, Placer placer, WireMarks marks, GridRow row) {
+        double y = row.laneOut() - (row.isLarge() ? 1 : 0);
+        Map<Integer, Double> ends = new TreeMap<>();
+        for (GridFrame.GroupPlace place : frame.groups()) {
+            GridGroup.Member owner = runningOwner(place, row);
+            if (owner == null) {
+                continue;
+            }
+            ClientView client = model.scene().snapshot().client(owner.client());
+            ClientTraffic.Wire wire =
+                    client == null
+                            ? null
+                            : model.scene().traffic().ofConsumer(client, row.partition());
+            int node = wire == null ? row.partition().leader() : wire.node();
+            if (wire != null && wire.isCut()) {
+                marks.cut(place.frame().x() + INSET, y);
+            }
+            if (row.isLarge() && frame.hasColumn(node) && model.scene().isUp(node)) {
+                ends.merge(node, place.frame().x(), Math::max);
+                if (wire != null) {
+                    marks.end(wire, new Point(frame.column(node).centreX(), y));
+                }
+            }
+        }
+        Tint tint = tint(row, SHARE);
+        ends.forEach((node, end) -> {
+            Box cells = frame.cells(row, node);
+            OffsetWindow window = windows.of(row, cells, node);
+            long offset = readOffset(row.partition(), node);
+            Point turn = new Point(before(window, offset), y);
+            if (node == row.partition().leader()
+                    && model.scene().shownGroups().shown(row.partition().id()).size() <= 1) {
+                wireStarts.put(row.partition().id(), turn.x());
+            }
+            // It comes last, so that it takes no room from the marks right above it.
+            placer.addLast(() -> {
+                path(drawing, List.of(turn, new Point(end, y)), tint, Shape.Dash.SOLID);
+                // The wire of a group that reads older records than those in view comes from the
+                // edge.
+                if (offset >= window.from() && cells.y() > row.laneIn()) {
+                    towards(drawing, placer.taken(), turn, cells.bottom(), tint);
+                }
+            });
+        });
+    }
+
+    private static GridGroup.@Nullable Member runningOwner(
+            GridFrame.GroupPlace place, GridRow row) {
+        GridGroup.Assignment assignment = place.readers().rows().get(row.partition().id());
+        GridGroup.Member owner = assignment == null ? null : assignment.owner();
+        return owner != null && owner.isHere() ? owner : null;
+    }
+
+    /// The offset that the group with marks reads next. Without one, it is the high watermark,
+    /// because nobody reads beyond it.
+    private long readOffset(PartitionView partition, int node) {
+        for (GroupView group : model.marked(partition.id())) {
+            GroupProgress progress =
+                    new ProgressFinder(model.scene(), model.contents()).of(group, partition.id());
             long offset =
                     progress.next() >= 0
                             ? progress.next()
                             : progress.flagOffset(model.scene().snapshot(), partition.id());
             if (progress.hasOwner() && offset >= 0) {
-                offsets.add(offset);
+                return offset;
             }
         }
-        if (offsets.isEmpty()) {
-            ReplicaView log = partition.log(partition.leader());
-            offsets.add(log == null ? 0 : log.highWatermark());
-        }
-        return offsets;
+        ReplicaView log = partition.log(node);
+        return log == null ? 0 : log.highWatermark();
     }
 
     /// The gap before an offset, or the nearest one in view.
@@ -254,15 +342,11 @@ public final class GridWires implements Routes {
 
     /// The left edge of the last group that reads a row; 0 for none.
     private double readersX(GridRow row) {
-        double x = 0;
-        for (GridFrame.GroupPlace place : frame.groups()) {
-            GridGroup.Assignment assignment = place.readers().rows().get(row.partition().id());
-            GridGroup.Member owner = assignment == null ? null : assignment.owner();
-            if (owner != null && owner.isHere()) {
-                x = Math.max(x, place.frame().x());
-            }
-        }
-        return x;
+        return frame.groups().stream()
+                .filter(place -> runningOwner(place, row) != null)
+                .mapToDouble(place -> place.frame().x())
+                .max()
+                .orElse(0);
     }
 
     private Tint tint(GridRow row, double share) {
@@ -286,7 +370,7 @@ public final class GridWires implements Routes {
         if (!row.isLarge()) {
             return new Box(cells.x(), cells.y(), 0, cells.height());
         }
-        OffsetWindow window = windows.of(row, cells);
+        OffsetWindow window = windows.of(row, cells, broker);
         ReplicaView log = row.partition().log(broker);
         long offset =
                 Math.clamp(
@@ -332,7 +416,7 @@ public final class GridWires implements Routes {
                         fromProducer(
                                         client,
                                         id,
-                                        new Point(frame.cells(row, broker).x(), row.laneOut()))
+                                        new Point(last(row, broker, 0).centreX(), row.laneIn()))
                                 .reversed());
     }
 
@@ -394,6 +478,17 @@ public final class GridWires implements Routes {
                 List.of(
                         new Point(goesRight ? from.x() : from.right(), y),
                         new Point(goesRight ? to.right() : to.x(), y)));
+    }
+
+    @Override
+    public List<Shape> wireOfCopies(int leader, int follower, TopicPartition id) {
+        GridRow row = frame.row(id);
+        Route route = ofCopies(leader, follower, id);
+        if (row == null || route == null || !row.isLarge()) {
+            return List.of();
+        }
+        double y = frame.cells(row, follower).bottom() + CopyWires.BELOW;
+        return List.of(new Shape.Line(route.at(0).x(), y, route.at(1).x(), y, 1, tint(row, SHARE)));
     }
 
     @Override

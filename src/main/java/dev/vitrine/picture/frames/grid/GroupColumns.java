@@ -4,9 +4,13 @@ import static dev.vitrine.picture.shapes.NumberFormats.grouped;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.picture.frames.grid.GridGroup.Assignment;
 import dev.vitrine.picture.frames.grid.GridGroup.Member;
 import dev.vitrine.picture.frames.parts.CardPart;
+import dev.vitrine.picture.frames.parts.Handle;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.DrawnElement;
@@ -55,6 +59,8 @@ final class GroupColumns {
     private final GridFrame frame;
     private final DrawingBuilder drawing;
     private final Placer placer;
+    private final GroupBars bars;
+    private final StageScene scene;
 
     /// How many cards each member has so far, by the id of its element.
     private final Map<String, Integer> cards = new LinkedHashMap<>();
@@ -63,6 +69,8 @@ final class GroupColumns {
         this.frame = grid.frame();
         this.drawing = grid.above();
         this.placer = grid.placer();
+        this.bars = new GroupBars(grid);
+        this.scene = grid.model().scene();
     }
 
     void draw() {
@@ -74,14 +82,27 @@ final class GroupColumns {
         Tint on = Tint.mix(group.ink(), WASH, Ink.STAGE);
         Tint edge =
                 group.isSelected() ? Tint.of(Ink.ACCENT) : Tint.mix(group.ink(), 0.5, Ink.STAGE);
+        Snapshot.GroupView view = scene.snapshot().group(group.name());
+        boolean rebalances =
+                view != null
+                        && view.state().isRebalancing()
+                        && scene.options().explains(Term.REBALANCE);
         drawing.add(
-                new Shape.Plate(
-                        place.frame(),
-                        Grid.RADIUS,
-                        on,
-                        edge,
-                        group.isSelected() ? 2 : 1,
-                        Shape.Dash.SOLID));
+                rebalances
+                        ? new Shape.Plate(
+                                place.frame(),
+                                Grid.RADIUS,
+                                on,
+                                Tint.of(Ink.WARNING),
+                                3,
+                                Shape.Dash.DASHED)
+                        : new Shape.Plate(
+                                place.frame(),
+                                Grid.RADIUS,
+                                on,
+                                edge,
+                                group.isSelected() ? 2 : 1,
+                                Shape.Dash.SOLID));
         drawing.add(group.element().at(place.frame()));
         head(place, on);
         List<List<GridRow>> runs = new ArrayList<>();
@@ -113,6 +134,14 @@ final class GroupColumns {
 
     private static Box inner(Box box) {
         return new Box(box.x() + PADDING, box.y(), box.width() - 2 * PADDING, box.height());
+    }
+
+    /// The places for words in one row of a group, the lowest first.
+    static List<Place> linesOf(GridFrame.GroupPlace place, GridRow row) {
+        Box last = row.lastLine(inner(inner(place.frame())));
+        return Stream.iterate(last.y(), y -> y >= row.top(), y -> y - STEP)
+                .map(y -> Place.leftIn(new Box(last.x(), y, last.width(), LINE - 2), CARD))
+                .toList();
     }
 
     private void head(GridFrame.GroupPlace place, Tint on) {
@@ -162,6 +191,18 @@ final class GroupColumns {
         for (double y = line.bottom(); y + LINE - 2 <= card.bottom(); y += STEP) {
             free.add(Place.leftIn(new Box(inner.x(), y, inner.width(), LINE - 2), on));
         }
+        if (!scene.options().isLesson()) {
+            // A thin row has its bar at its lower edge, so words stay in its middle.
+            for (GridRow row : rows) {
+                if (!row.isLarge()) {
+                    free.removeIf(each ->
+                            each.line().y() < row.bottom() && row.top() < each.line().bottom());
+                    if (row.top() > first.top()) {
+                        free.add(Place.leftIn(row.cells(inner), on));
+                    }
+                }
+            }
+        }
         boolean hasDetails = owner != null && card(owner, group.ink(), card);
         if (owner == null) {
             drawing.add(
@@ -186,7 +227,13 @@ final class GroupColumns {
                                                     it.line().y() >= row.top()
                                                             && it.line().bottom() <= row.bottom()))
                             .toList();
-            own.notes().forEach(note -> placer.add(note, inRow));
+            own.notes().stream()
+                    .filter(note -> note.look() != Note.Look.FILLED_PILL)
+                    .forEach(note -> placer.add(note, inRow));
+            bars.add(group, row, inner, on);
+            own.notes().stream()
+                    .filter(note -> note.look() == Note.Look.FILLED_PILL)
+                    .forEach(note -> placer.add(note, inRow));
         }
         if (owner == null) {
             return;
@@ -199,7 +246,13 @@ final class GroupColumns {
         if (hasDetails) {
             details(
                     owner,
-                    first.isLarge() ? button(owner, line, drawing.width(name, style)) : line,
+                    first.isLarge()
+                            ? buttons(
+                                    owner,
+                                    line,
+                                    drawing.width(name, style),
+                                    first.height() >= 5 * LINE)
+                            : line,
                     card,
                     free);
         }
@@ -247,24 +300,32 @@ final class GroupColumns {
         return false;
     }
 
-    /// It never takes the room of the name. The inspector has the same button.
+    /// They never take the room of the name. Those without room stand in the next line, if the card
+    /// has one to spare. The menu has the same actions.
     ///
     /// @return the rest of the line
-    private Box button(Member member, Box line, double nameWidth) {
-        DrawnElement button = member.button();
-        if (button == null || nameWidth + PADDING + LINE > line.width()) {
-            return line;
+    private Box buttons(Member member, Box line, double nameWidth, boolean hasNextLine) {
+        List<Handle> all = member.handles();
+        int fitting =
+                Math.clamp((long) ((line.width() - nameWidth - 2) / Handle.PITCH), 0, all.size());
+        // Slower and faster stay together.
+        int first =
+                fitting == all.size() ? 0 : Math.max(Math.min(2, all.size()), all.size() - fitting);
+        double left = Handle.drawAll(drawing, all.subList(first, all.size()), line);
+        if (hasNextLine) {
+            var _ =
+                    Handle.drawAll(
+                            drawing,
+                            all.subList(0, first),
+                            new Box(
+                                    line.x(),
+                                    line.y() + Handle.PITCH,
+                                    line.width(),
+                                    line.height()));
         }
-        Box box = new Box(line.right() - LINE, Math.floor(line.centreY() - LINE / 2), LINE, LINE);
-        drawing.add(
-                new Shape.Plate(box, PADDING, null, Tint.of(Ink.CARD_BORDER), 1, Shape.Dash.SOLID));
-        drawing.add(
-                new Shape.Icon(
-                        member.isHere() ? Shape.Glyph.CROSS : Shape.Glyph.RESTART,
-                        box,
-                        Tint.of(Ink.MUTED)));
-        drawing.add(button.at(box));
-        return new Box(line.x(), line.y(), line.width() - LINE - PADDING, line.height());
+        return first == all.size()
+                ? line
+                : new Box(line.x(), line.y(), left - line.x() - PADDING, line.height());
     }
 
     private static Ink ink(Member member) {
@@ -341,7 +402,12 @@ final class GroupColumns {
                             line);
             Box second = new Box(first.x(), first.bottom() + 1, first.width(), line);
             if (hasTwoLines && (shown == 1 || !member.isHere())) {
-                first = button(member, first, drawing.width(member.name(), TextStyle.STRONG));
+                first =
+                        buttons(
+                                member,
+                                first,
+                                drawing.width(member.name(), TextStyle.STRONG),
+                                false);
             }
             double room =
                     first.width()

@@ -17,8 +17,8 @@ import dev.vitrine.picture.shapes.TakenPlaces;
 import java.util.Collections;
 import java.util.List;
 
-/// Draws the records and answers that a fault holds in the grid, and refusals: on the lane of their
-/// row, before a barrier.
+/// Draws the records and answers that a fault holds in the grid: on the lane of their row, before a
+/// barrier.
 public record HeldOnLanes(
         DrawingBuilder drawing, StageScene scene, GridWires wires, TakenPlaces taken) {
     private static final double AIR = 10;
@@ -31,8 +31,7 @@ public record HeldOnLanes(
                             : new TopicPartition(each.producer().topic(), 0);
             Box lane = wires.entrance(id, RecordStrip.HEIGHT);
             if (lane != null
-                    && (each.kind() == Exchange.Kind.ANSWER_HELD
-                            || each.kind() == Exchange.Kind.REFUSED)
+                    && each.kind() == Exchange.Kind.ANSWER_HELD
                     && each.partitions().equals(List.of(id))) {
                 answer(each, lane);
             }
@@ -65,21 +64,18 @@ public record HeldOnLanes(
         }
     }
 
-    /// It comes from the right. Only a held one has a barrier: a refused request has reached its
-    /// leader.
+    /// It comes from the right.
     private void answer(Exchange exchange, Box lane) {
-        boolean isRefused = exchange.kind() == Exchange.Kind.REFUSED;
-        String word = isRefused ? say("refused") : exchange.answer(scene.options());
+        String word = exchange.answer(scene.options());
         String text = "← " + word;
         double width = drawing.pillWidth(text);
-        // A refusal has arrived. Beside the first broker it would seem to come from there.
-        double left = isRefused ? lane.x() + AIR / 2 : lane.right() - width - AIR;
+        double left = lane.right() - width - AIR;
         if (!word.isEmpty() && width + AIR + AIR / 2 <= lane.width() && taken.hasNoText(lane)) {
             drawing.pill(left + width / 2, lane.centreY(), text, exchange.answerInk(), true);
-            if (!isRefused) {
-                Box bar = LineMarks.barAt(left - AIR / 2, lane.centreY(), lane.height());
-                LineMarks.bar(drawing, bar, exchange.barrierInk());
-            }
+            LineMarks.bar(
+                    drawing,
+                    LineMarks.barAt(left - AIR / 2, lane.centreY(), lane.height()),
+                    exchange.barrierInk());
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.vitrine.picture.frames.grid;
 
 import dev.vitrine.lesson.Sign;
+import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.picture.scene.MarkRoom;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.signs.LogLines;
@@ -64,11 +65,17 @@ record LargeRow(double replicas, double cell, LogLines lines) {
     /// All heights that a row can have, the lowest first.
     static List<LargeRow> sizes(StageScene scene, boolean isSpread, boolean hasWideCells) {
         LogLines most = MarkRoom.ROOMY.of(scene);
-        int count = MarkRoom.FLAGS.lines(scene);
+        // In free play a log has the marks of one group, so another group changes no height.
+        boolean hasOneGroup =
+                !scene.options().isLesson()
+                        && scene.groups().stream().noneMatch(Snapshot.GroupView::isShared);
+        int count =
+                hasOneGroup ? (MarkRoom.hasAclLine(scene) ? 2 : 1) : MarkRoom.FLAGS.lines(scene);
         Set<Part> has = EnumSet.noneOf(Part.class);
         List<LargeRow> sizes = new ArrayList<>(List.of(with(has, most, count, isSpread)));
         for (Part part : hasWideCells ? OF_WIDE_CELLS : List.of(Part.values())) {
-            if (part != Part.EPOCHS || scene.chapterNames(Sign.EPOCH_RECORDS)) {
+            if ((part != Part.EPOCHS || scene.chapterNames(Sign.EPOCH_RECORDS))
+                    && (part != Part.SHARE_LINES || !hasOneGroup)) {
                 has.add(part);
             }
             sizes.add(with(has, most, count, isSpread));

@@ -3,16 +3,20 @@ package dev.vitrine.picture.frames.grid;
 import static dev.vitrine.picture.shapes.NumberFormats.grouped;
 import static dev.vitrine.support.text.Texts.say;
 
+import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
+import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.model.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.frames.cards.CardRows;
+import dev.vitrine.picture.logs.Cell;
 import dev.vitrine.picture.logs.CellOptions;
 import dev.vitrine.picture.logs.Detail;
 import dev.vitrine.picture.logs.LogDrawing;
+import dev.vitrine.picture.logs.LogLabels;
 import dev.vitrine.picture.logs.LogTrack;
 import dev.vitrine.picture.logs.OffsetWindow;
 import dev.vitrine.picture.logs.ReplicaRole;
@@ -34,6 +38,7 @@ import dev.vitrine.picture.signs.Placer;
 import dev.vitrine.picture.signs.marks.EmptyDisk;
 import dev.vitrine.picture.signs.marks.LogMarks;
 import dev.vitrine.picture.signs.marks.LogSlot;
+import dev.vitrine.picture.signs.rules.ProgressRule;
 import dev.vitrine.picture.signs.rules.RoleRule;
 
 import java.util.List;
@@ -220,7 +225,7 @@ final class ReplicaCells {
                     .forEach(note -> placer.add(note, ofRole));
             return;
         }
-        OffsetWindow window = windows.of(row, cells);
+        OffsetWindow window = windows.of(row, cells, node.id());
         boolean isNamed = window.detail() == Detail.NAMED;
         double height = isNamed ? cells.height() : Math.min(SQUARE_HEIGHT, cells.height());
         Box box = new Box(cells.x(), cells.bottom() - height, cells.width(), height);
@@ -252,6 +257,15 @@ final class ReplicaCells {
                                 lines,
                                 segments,
                                 options);
+        boolean isApart =
+                window.from() != windows.of(row, cells).from()
+                        || replication.thinksItLeads(node.id());
+        if (isApart
+                && partition.leader() != node.id()
+                && lines.offsets() > 0
+                && model.explains(Term.OFFSET)) {
+            new LogLabels(drawn.row(), drawn.track()).offsets(box.bottom() + LogLines.TO_OFFSETS);
+        }
         boolean seemsEmpty = drawn.row().cells(window).isEmpty();
         if (log.logEndOffset() > log.logStartOffset()
                 && isNamed
@@ -280,22 +294,20 @@ final class ReplicaCells {
         role.filter(_ -> lines.count() > 0)
                 .ifPresent(note ->
                         placer.add(
-                                note.named(note.isNamed() || partition.leader() == node.id()),
+                                note.named(
+                                        note.isNamed()
+                                                || partition.leader() == node.id()
+                                                || replication.thinksItLeads(node.id())),
                                 ofRole));
         List<Box> title = title(row, node, words);
         LogSlot slot =
-                new LogMarks(
-                                model.scene(),
-                                model.contents(),
-                                placer,
-                                frame.isCompact() ? Set.of() : Set.of(Sign.NOBODY_READS))
-                        .add(partition, drawn, title, lines);
-        role.filter(_ -> lines.count() == 0).ifPresent(note -> placer.add(note, ofRole));
-        if (seemsEmpty
-                && log.logEndOffset() > log.logStartOffset()
-                && log.logEndOffset() >= partition.logEnd()) {
-            outOfView(log, middleOf(cells), on);
+                new LogMarks(model.scene(), model.contents(), placer, drawnElsewhere())
+                        .add(partition, drawn, title, lines, model.marked(partition.id()));
+        if (partition.leader() == node.id()) {
+            otherGroups(row, drawn, slot);
         }
+        role.filter(_ -> lines.count() == 0).ifPresent(note -> placer.add(note, ofRole));
+
         // A running follower has a note for that.
         if (!node.isUp()
                 && !model.scene().snapshot().isWatched()
@@ -310,9 +322,51 @@ final class ReplicaCells {
         if (partition.leader() == node.id() && frame.isCompact()) {
             thin.lags(partition).filter(Note::isNamed).forEach(slot::add);
         }
-        if (partition.leader() == node.id() && lines.offsets() == 0 && options.tab() == 0) {
+        if ((partition.leader() == node.id() || isApart)
+                && lines.offsets() == 0
+                && options.tab() == 0) {
             lastOffset(drawn, words, replication.replica(node.id()));
         }
+    }
+
+    /// What a text says of a group without marks in the log stands in the group's column.
+    private void otherGroups(GridRow row, LogDrawing drawn, LogSlot slot) {
+        TopicPartition id = row.partition().id();
+        if (model.scene().options().references().isEmpty()) {
+            return;
+        }
+        List<Cell> cells =
+                drawn.row().cells(drawn.track().window()).stream()
+                        .filter(cell -> cell.ghost() == null)
+                        .toList();
+        for (Snapshot.GroupView group : model.scene().shownGroups().shown(id)) {
+            if (!model.marked(id).contains(group)) {
+                List<Place> places =
+                        frame.groups().stream()
+                                .filter(each -> each.readers().name().equals(group.name()))
+                                .flatMap(each -> GroupColumns.linesOf(each, row).stream())
+                                .toList();
+                for (Note note :
+                        ProgressRule.of(model.scene(), model.contents(), group, drawn.row(), cells)
+                                .named()) {
+                    if (places.isEmpty()) {
+                        slot.add(note);
+                    } else {
+                        placer.add(note.plain(), places);
+                    }
+                }
+            }
+        }
+    }
+
+    /// A lesson also has words for the bar on the wire of a copy.
+    private Set<Sign> drawnElsewhere() {
+        if (frame.isCompact()) {
+            return Set.of();
+        }
+        return model.scene().options().isLesson()
+                ? Set.of(Sign.NOBODY_READS)
+                : Set.of(Sign.NOBODY_READS, Sign.BARRIER);
     }
 
     /// Without it, logs of different lengths would look alike in a row that has no offsets.
@@ -359,18 +413,6 @@ final class ReplicaCells {
                             seemsEmpty ? say("%s behind", grouped(behind)) : whole),
                     lines.stream().map(line -> Place.leftIn(line, on)).toList());
         }
-    }
-
-    /// A former leader can be so far ahead that no record of the other logs is in view.
-    private void outOfView(ReplicaView log, Box line, Tint on) {
-        Subject replica = new Subject.OfReplica(log.id().topic(), log.id().partition(), log.node());
-        placer.add(
-                Note.of(
-                        "end-" + log.id() + "@" + log.node(),
-                        Note.Look.STRONG,
-                        SignMeaning.of(Sign.NOTE, Ink.TEXT, replica),
-                        say("ends at %s", grouped(log.logEndOffset()))),
-                List.of(Place.leftIn(line, on)));
     }
 
     private static Box middleOf(Box cells) {

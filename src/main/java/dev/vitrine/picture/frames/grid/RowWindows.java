@@ -35,7 +35,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /// Chooses the offsets that a large row shows: the newest ones, or those that a text refers to.
-/// They are the same on every broker. A long log scrolls, and its cells keep their size.
+/// They are the same on every broker that is not far behind. A long log scrolls, and its cells keep
+/// their size.
 public final class RowWindows {
     /// Short names fit into a cell of this pitch.
     private static final double NAMED_PITCH = 44;
@@ -129,6 +130,31 @@ public final class RowWindows {
                 isSmall ? square : Math.floor(width / columns),
                 meant == null ? from : Math.min(from, meant.from()),
                 columns);
+    }
+
+    /// The same for one replica. A log that falls behind stops scrolling when it has half of the
+    /// places, so it still shows its last records.
+    OffsetWindow of(GridRow row, Box cells, int node) {
+        OffsetWindow common = of(row, cells);
+        ReplicaView log = row.partition().log(node);
+        if (log == null
+                || log.logEndOffset() == log.logStartOffset()
+                || named.getOrDefault(log.id(), Optional.empty())
+                        .filter(meant ->
+                                node == row.partition().leader()
+                                        || meant.from() < log.logEndOffset())
+                        .isPresent()) {
+            return common;
+        }
+        long from = Math.max(log.logStartOffset(), log.logEndOffset() - (common.columns() + 1) / 2);
+        // A follower that is in sync lacks records only for a moment.
+        boolean catchesUp =
+                row.partition().isr().contains(node)
+                        && new Replication(scene, row.partition()).followers().contains(node)
+                        && log.logEndOffset() > common.from();
+        return from >= common.from() || catchesUp
+                ? common
+                : new OffsetWindow(cells.x(), common.pitch(), from, common.columns());
     }
 
     boolean hasSegments() {

@@ -39,8 +39,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// Draws the logs of thin rows: small cells or a bar, a line at each committed offset, and a few
-/// words. All logs of a topic have one scale. A column that is too narrow has dots.
+/// Draws the logs of thin rows: small cells or a bar, a line at one group's committed offset, and a
+/// few words. All logs of a topic have one scale. A column that is too narrow has dots.
 final class ThinLogs {
     private static final double RADIUS = 4;
     private static final double PADDING = 3;
@@ -163,7 +163,7 @@ final class ThinLogs {
                                 signs))
                 .draw(hasCells ? grid.logs().wanted() : RecordHighlight.NONE);
         if (role == ReplicaRole.LEADER && grid.model().explains(Term.COMMITTED_OFFSET)) {
-            for (GroupView group : scene.shownGroups().shown(log.id())) {
+            for (GroupView group : grid.model().marked(log.id())) {
                 group.lags().stream()
                         .filter(lag ->
                                 lag.id().equals(log.id())

@@ -5,15 +5,14 @@ import dev.vitrine.picture.shapes.DrawnElement;
 
 import java.util.List;
 
-/// What a button in a column of clients asks for, while the user explores.
+/// What a button on the stage asks for, while the user explores.
 public sealed interface StageButton extends DrawnElement.Value {
     record AddProducer() implements StageButton {}
 
     record AddConsumer() implements StageButton {}
 
-    record Crash(String client) implements StageButton {}
-
-    record Restart(String client) implements StageButton {}
+    /// Runs what the menu of a thing offers under an id.
+    record Offer(Subject thing, String id) implements StageButton {}
 
     /// A list of the clients and groups that have no room.
     record More(List<Hidden> hidden) implements StageButton {}

@@ -212,7 +212,9 @@ public record StageLogs(
                 row.role() == ReplicaRole.IN_SYNC && scene.options().explains(Term.REPLICA);
         return new LogRow(
                 log,
-                row.role(),
+                new Replication(scene, partition).thinksItLeads(node.id())
+                        ? ReplicaRole.LEADER
+                        : row.role(),
                 follows ? partition.highWatermark() : row.committedTo(),
                 LogRow.NEVER,
                 scene.chapterNames(Sign.EPOCH_RECORDS) ? row.hue() : scene.hue(log.id()),

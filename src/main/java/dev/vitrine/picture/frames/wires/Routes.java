@@ -2,8 +2,11 @@ package dev.vitrine.picture.frames.wires;
 
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.picture.shapes.Route;
+import dev.vitrine.picture.shapes.Shape;
 
 import org.jspecify.annotations.Nullable;
+
+import java.util.List;
 
 /// The ways of records and requests. Each is null if one of its ends is not on the stage.
 public interface Routes {
@@ -43,5 +46,10 @@ public interface Routes {
     /// Whether copies travel within the brokers' cards, and not beside them.
     default boolean hasCopyLanes() {
         return false;
+    }
+
+    /// What is drawn below a copy while it travels, from its first place to its last one.
+    default List<Shape> wireOfCopies(int leader, int follower, TopicPartition id) {
+        return List.of();
     }
 }

@@ -80,17 +80,25 @@ public record RecordDots(
             List<Way> ways,
             DrawingInput input,
             List<DrawnElement> elements) {
+        for (Way way : ways) {
+            if (way.kind() == Kind.COPY
+                    && way.departsMs() < input.frameMs()
+                    && input.frameMs() < way.arrivesMs()) {
+                routes.wireOfCopies(way.source(), way.node(), way.id()).forEach(drawing::add);
+            }
+        }
         List<Box> drawn = new ArrayList<>();
         for (Way way :
                 ways.stream()
-                        .sorted(Comparator.comparing(each -> each.kind() == Kind.ANSWER))
+                        .sorted(Comparator.comparing(each -> each.kind().isAnswer()))
                         .toList()) {
             double share = way.share(input.frameMs());
             Point at = share <= 0 || share >= 1 ? null : at(way, share);
             Traveller it = at == null ? null : traveller(drawing, way, at, input, elements);
             if (it != null
                     && drawn.stream().noneMatch(it.box()::overlaps)
-                    && !coversRecord(way, it.box(), elements)) {
+                    && !coversRecord(way, it.box(), elements)
+                    && !isBehindGroup(it.box(), elements)) {
                 it.paint().run();
                 drawn.add(it.box());
                 describe(drawing, way, it.box());
@@ -106,6 +114,16 @@ public record RecordDots(
                                 each.role() == DrawnElement.Role.RECORD
                                         && inner.overlaps(each.bounds())
                                         && original(way, each) == null);
+    }
+
+    /// In the grid, the wire to a group passes behind the columns of the groups before it.
+    private boolean isBehindGroup(Box box, List<DrawnElement> elements) {
+        return routes.hasCopyLanes()
+                && !scene.isNarrow()
+                && elements.stream()
+                        .anyMatch(each ->
+                                each.role() == DrawnElement.Role.GROUP
+                                        && each.bounds().contains(box.centreX(), box.centreY()));
     }
 
     /// The offsets of a leader's cell that a way copies; null for any other element.
@@ -131,7 +149,7 @@ public record RecordDots(
             List<DrawnElement> elements) {
         Traveller named = null;
         if (routes.hasNamedCells(way.id())) {
-            if (way.kind() == Kind.ANSWER) {
+            if (way.kind().isAnswer()) {
                 named = answer(drawing, way, at);
             } else if (way.kind() == Kind.COPY && lane(way) == null) {
                 named = copies(drawing, input.palette(), way, way.share(input.frameMs()), elements);
@@ -144,7 +162,7 @@ public record RecordDots(
 
     /// Without a route of its own it travels above the wire.
     private Traveller answer(DrawingBuilder drawing, Way way, Point at) {
-        String text = say("stored");
+        String text = answerOf(way);
         double width = drawing.pillWidth(text);
         double height = DrawingBuilder.PILL_HEIGHT;
         double x = centre(way, at, width);
@@ -154,7 +172,13 @@ public record RecordDots(
                         : at.y() - (RecordStrip.HEIGHT + height) / 2 - AIR;
         return new Traveller(
                 new Box(x - width / 2, y - height / 2, width, height),
-                () -> drawing.pill(x, y, text, Ink.GOOD_TEXT, true));
+                () ->
+                        drawing.pill(
+                                x,
+                                y,
+                                text,
+                                way.kind() == Kind.REFUSAL ? Ink.DANGER_TEXT : Ink.GOOD_TEXT,
+                                true));
     }
 
     /// @return null if the stage has no room for it
@@ -204,6 +228,10 @@ public record RecordDots(
 
     private static long count(Way way) {
         return Math.max(1, way.to() - way.from());
+    }
+
+    private static String answerOf(Way way) {
+        return say(way.kind() == Kind.REFUSAL ? "refused" : "stored");
     }
 
     /// Whether batches are the subject, and these records are exactly one.
@@ -284,6 +312,9 @@ public record RecordDots(
         Route lane = lane(way);
         if (lane != null) {
             return lane.at(share);
+        } else if (way.kind() == Kind.REFUSAL) {
+            // The cards have a lane with the refusal and its reason.
+            return null;
         } else if (way.kind() == Kind.COPY) {
             Box from = box(way, way.source());
             Box to = box(way, way.node());
@@ -295,14 +326,14 @@ public record RecordDots(
         }
         boolean writes = way.kind() != Kind.READ;
         Route route = routes.ofRecords(way.client(), way.node(), writes, way.id());
-        return route == null ? null : route.at(way.kind() == Kind.ANSWER ? 1 - share : share);
+        return route == null ? null : route.at(way.kind().isAnswer() ? 1 - share : share);
     }
 
     /// The route of a copy or an answer, if it has one of its own.
     private @Nullable Route lane(Way way) {
         return switch (way.kind()) {
             case COPY -> routes.ofCopies(way.source(), way.node(), way.id());
-            case ANSWER -> routes.ofAnswers(way.client(), way.node(), way.id());
+            case ANSWER, REFUSAL -> routes.ofAnswers(way.client(), way.node(), way.id());
             case SEND, READ -> null;
         };
     }
@@ -318,8 +349,11 @@ public record RecordDots(
     }
 
     private Traveller dot(DrawingBuilder drawing, Way way, Point at) {
-        boolean isAnswer = way.kind() == Kind.ANSWER;
-        Ink ink = isAnswer ? Ink.GOOD : Ink.hue(scene.hue(way.id()));
+        boolean isAnswer = way.kind().isAnswer();
+        Ink ink =
+                way.kind() == Kind.REFUSAL
+                        ? Ink.DANGER
+                        : isAnswer ? Ink.GOOD : Ink.hue(scene.hue(way.id()));
         double radius = isAnswer ? ANSWER : DOT;
         Shape dot =
                 new Shape.Dot(
@@ -329,7 +363,7 @@ public record RecordDots(
     }
 
     private static void describe(DrawingBuilder drawing, Way way, Box box) {
-        boolean isAnswer = way.kind() == Kind.ANSWER;
+        boolean isAnswer = way.kind().isAnswer();
         // The same records can be on their way to several consumers.
         String reader = way.kind() == Kind.READ ? ">" + way.client() : "";
         String records = say("%s %s to %s", way.id(), way.from(), way.to() - 1);
@@ -345,7 +379,7 @@ public record RecordDots(
                                 + way.node()
                                 + reader,
                         DrawnElement.Role.MESSAGE,
-                        isAnswer ? say("stored") : records,
+                        isAnswer ? answerOf(way) : records,
                         isAnswer ? "" : records,
                         isAnswer ? say("The answer of broker %s", way.node()) : records,
                         box));

@@ -65,7 +65,13 @@ public final class RecordFlow {
         /// From the leader to a consumer.
         READ,
         /// The leader's answer to the producer.
-        ANSWER
+        ANSWER,
+        /// An answer with an error.
+        REFUSAL;
+
+        public boolean isAnswer() {
+            return this == ANSWER || this == REFUSAL;
+        }
     }
 
     /// Records on their way.
@@ -247,7 +253,7 @@ public final class RecordFlow {
         if (now != seen) {
             take(now, reads, isFirst ? Long.MIN_VALUE : frameMs);
             seen = now;
-        } else if (frameMs == shownAtMs || settledAtMs() < shownAtMs) {
+        } else if (frameMs == shownAtMs || (settledAtMs() < shownAtMs && ways.isEmpty())) {
             return shown;
         }
         ways.removeIf(way -> way.arrivesMs() <= frameMs);
@@ -275,6 +281,7 @@ public final class RecordFlow {
                 takeFetches(now, client, atMs);
             }
         }
+        takeRefusals(now, atMs);
         forgetWhatIsGone(now);
         now.diagnostics().tables().forEach(table -> takeTable(table, atMs));
         for (GroupView group : now.groups()) {
@@ -501,6 +508,41 @@ public final class RecordFlow {
                 go(Kind.ANSWER, id, -1, -1, client.name(), answer.to(), -1, storedAtMs));
         if (id.equals(slow)) {
             followed = null;
+        }
+    }
+
+    /// A producer tries again at once. One refusal at a time travels on each wire.
+    private void takeRefusals(Snapshot now, long atMs) {
+        for (ClientView client : now.clients()) {
+            ClientView before =
+                    seen == null || atMs == Long.MIN_VALUE ? null : seen.client(client.name());
+            if (seen == null
+                    || before == null
+                    || !client.produces()
+                    || before.errors().equals(client.errors())) {
+                continue;
+            }
+            for (Message each : now.messages()) {
+                if (each.endedAtMs() >= seen.atMs()
+                        && each.from().equals(client.name())
+                        && each.refusesRecords()
+                        && each.about().size() == 1
+                        && ways.stream()
+                                .noneMatch(way ->
+                                        way.kind() == Kind.REFUSAL
+                                                && each.about().contains(way.id()))) {
+                    var _ =
+                            go(
+                                    Kind.REFUSAL,
+                                    each.about().getFirst(),
+                                    -1,
+                                    -1,
+                                    client.name(),
+                                    each.to(),
+                                    -1,
+                                    atMs);
+                }
+            }
         }
     }
 

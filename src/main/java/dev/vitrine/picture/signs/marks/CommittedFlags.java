@@ -1,5 +1,6 @@
 package dev.vitrine.picture.signs.marks;
 
+import dev.vitrine.lesson.Sign;
 import dev.vitrine.model.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.picture.logs.OffsetWindow;
 import dev.vitrine.picture.shapes.Box;
@@ -33,6 +34,14 @@ record CommittedFlags(LogSlot lines, ProgressRule rule, Note note) {
     /// @param position the group's mark in that line; null for none
     /// @return the box of the flag; null if there is no room for it
     @Nullable Box draw(Box own, @Nullable Box position) {
+        // In the grid of free play, the bar of the group has an offset that is not in view.
+        if (lines.heights().hangsFlags()
+                && rule.progress().committed() >= 0
+                && !hasPole()
+                && !rule.scene().options().isLesson()
+                && !rule.scene().isNarrow()) {
+            return null;
+        }
         List<String> brief = List.of(note.forms().getLast());
         Box flag =
                 lines.heights().hangsFlags()
@@ -52,21 +61,10 @@ record CommittedFlags(LogSlot lines, ProgressRule rule, Note note) {
         if (flag != null || rule.flagOffset() < 0) {
             return flag;
         }
-        flag = draw(brief, own, position, lines::take);
-        // On its pole, the number alone says it.
-        if (hasPole() && !note.isNamed() && rule.progress().committed() >= 0) {
-            for (Box line : lines.all(true)) {
-                flag =
-                        flag != null
-                                ? flag
-                                : draw(
-                                        List.of(NumberFormats.grouped(rule.flagOffset())),
-                                        line,
-                                        null,
-                                        lines::take);
-            }
-        }
-        return flag;
+        // In the grid, a flag takes the place of ticks only if a text refers to it and not to them.
+        return lines.heights().hangsFlags() && (rule.scene().names(Sign.READ) || !note.isNamed())
+                ? null
+                : draw(brief, own, position, lines::take);
     }
 
     /// The room that a flag needs after the mark of the position.
@@ -107,8 +105,7 @@ record CommittedFlags(LogSlot lines, ProgressRule rule, Note note) {
         }
         if (hasPole) {
             xs.add(pole() + POLE / 2 - width);
-            // The flag of another group may be on the right of the same pole.
-            xs.add(pole() - 2 * POLE - width);
+
             // A short log has no room on either side.
             if (cells.width() < 2 * width) {
                 xs.add(Math.max(cells.x(), Math.min(pole() - width / 2, cells.right() - width)));

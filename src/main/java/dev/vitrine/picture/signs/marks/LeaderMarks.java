@@ -105,7 +105,7 @@ record LeaderMarks(StageScene scene, RecordContents contents, LogSlot lines) {
         rule.read()
                 .ifPresent(note ->
                         placer.add(
-                                false,
+                                note.isNamed() && lines.heights().hangsFlags(),
                                 () -> {
                                     if (scene.names(Sign.READ) || !ticks.wouldEndEarly()) {
                                         ticks.draw(note);

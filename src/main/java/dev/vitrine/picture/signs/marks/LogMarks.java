@@ -3,6 +3,7 @@ package dev.vitrine.picture.signs.marks;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.model.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.logs.LogDrawing;
 import dev.vitrine.picture.logs.LogRow;
 import dev.vitrine.picture.scene.RecordContents;
@@ -25,9 +26,25 @@ public record LogMarks(
     /// @return takes further notes
     public LogSlot add(
             PartitionView partition, LogDrawing drawn, List<Box> title, LogLines heights) {
+        return add(partition, drawn, title, heights, scene.shownGroups().shown(partition.id()));
+    }
+
+    /// @param marked the groups that get marks. Of the others, only notes that a text refers to
+    ///   stay
+    public LogSlot add(
+            PartitionView partition,
+            LogDrawing drawn,
+            List<Box> title,
+            LogLines heights,
+            List<GroupView> marked) {
+        List<Subject> others =
+                scene.shownGroups().shown(partition.id()).stream()
+                        .filter(group -> !marked.contains(group))
+                        .<Subject>map(group -> new Subject.OfGroup(group.name()))
+                        .toList();
         LogRow row = drawn.row();
         boolean leads = partition.leader() == row.log().node();
-        List<GroupView> groups = leads ? scene.shownGroups().shown(partition.id()) : List.of();
+        List<GroupView> groups = leads ? marked : List.of();
         LogSlot lines = new LogSlot(drawn, title, heights, groups, scene.options().names(), placer);
         if (leads) {
             OffsetPlaces.draw(scene.options().answers(), lines);
@@ -37,6 +54,9 @@ public record LogMarks(
                                 partition, row.log().node(), row, row.cells(drawn.track().window()))
                         .stream()
                         .filter(note -> !drawnElsewhere.contains(note.meaning().sign()))
+                        .filter(note ->
+                                note.isNamed()
+                                        || others.stream().noneMatch(note.meaning()::isAbout))
                         .forEach(lines::add);
         new LogSigns(new Replication(scene, partition), lines, lines.all(!groups.isEmpty())).draw();
         if (leads) {

@@ -73,6 +73,19 @@ public record RoleRule(Replication replication) {
                                     || (scene().brokers().size() > 1
                                             && scene().options().explains(Term.LEADER)));
         }
+        if (replication.thinksItLeads(node.id()) && scene().options().explains(Term.LEADER)) {
+            return Optional.of(
+                    note(
+                            role.id(),
+                            Look.STRONG,
+                            SignMeaning.of(
+                                    Sign.FOLLOWER,
+                                    Ink.WARNING_TEXT,
+                                    replication.replica(node.id())),
+                            say("thinks it is the leader"),
+                            say("thinks it leads"),
+                            say("old leader")));
+        }
         if ((node.isUp() || scene().names(Sign.ISR))
                 && !partition.isr().contains(node.id())
                 && scene().options().explains(Term.ISR)) {

@@ -1,0 +1,120 @@
+package dev.vitrine.picture.frames.parts;
+
+import static dev.vitrine.support.text.Texts.say;
+
+import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.picture.scene.StageScene;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.Ink;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.Tint;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+
+/// A button on a client's card in free play. It runs the offer of the client's menu that has its
+/// id.
+///
+/// @param words its tooltip
+public record Handle(String client, String offer, Shape.Glyph glyph, String words) {
+    public static final double PITCH = 20;
+
+    private static final double SIDE = 18;
+    private static final double PLUS = 4;
+    private static final String FASTER = "faster";
+
+    /// From left to right. The last one kills the client, or starts it again. Vitrine controls only
+    /// its own clients.
+    public static List<Handle> of(StageScene scene, @Nullable ClientView client) {
+        if (!scene.isExplored()
+                || client == null
+                || !client.inApp()
+                || scene.pipelines().stream().anyMatch(each -> each.writer().equals(client))) {
+            return List.of();
+        }
+        String name = client.name();
+        if (!client.isHere()) {
+            return List.of(
+                    new Handle(name, "restart", Shape.Glyph.RESTART, say("Start %s again", name)));
+        }
+        return List.of(
+                new Handle(name, "slower", Shape.Glyph.DASH, say("Make %s slower", name)),
+                new Handle(name, FASTER, Shape.Glyph.DASH, say("Make %s faster", name)),
+                client.delivery().isPaused() || scene.snapshot().isPaused(client)
+                        ? new Handle(name, "resume", Shape.Glyph.TRIANGLE, say("Resume %s", name))
+                        : new Handle(name, "pause", Shape.Glyph.BARS, say("Pause %s", name)),
+                new Handle(name, "kill", Shape.Glyph.CROSS, say("Kill %s, as in a crash", name)));
+    }
+
+    /// Draws them at the right end of a line.
+    ///
+    /// @return their left edge
+    public static double drawAll(DrawingBuilder drawing, List<Handle> handles, Box line) {
+        double left = line.right() - handles.size() * PITCH + PITCH - SIDE;
+        for (int i = 0; i < handles.size(); i++) {
+            handles.get(i)
+                    .draw(
+                            drawing,
+                            new Box(
+                                    left + i * PITCH,
+                                    Math.floor(line.centreY() - SIDE / 2),
+                                    SIDE,
+                                    SIDE));
+        }
+        return left;
+    }
+
+    private void draw(DrawingBuilder drawing, Box box) {
+        Tint ink = Tint.of(Ink.MUTED);
+        drawing.add(
+                new Shape.Plate(
+                        box, SIDE / 3, null, Tint.of(Ink.CARD_BORDER), 1, Shape.Dash.SOLID));
+        drawing.add(new Shape.Icon(glyph, box, ink));
+        if (offer.equals(FASTER)) {
+            drawing.add(
+                    new Shape.Line(
+                            box.centreX(),
+                            box.centreY() - PLUS,
+                            box.centreX(),
+                            box.centreY() + PLUS,
+                            1.5,
+                            ink));
+        }
+        // The id `kill-2` belongs to a broker.
+        drawing.add(
+                new DrawnElement(
+                                (offer.equals("kill") ? "crash" : offer) + "-" + client,
+                                DrawnElement.Role.BUTTON,
+                                words,
+                                "",
+                                words,
+                                box)
+                        .with(new StageButton.Offer(new Subject.OfClient(client), offer)));
+    }
+
+    /// The last line of a producer's card.
+    public record Row(List<Handle> handles) implements CardPart {
+        @Override
+        public double height() {
+            return PITCH + 2;
+        }
+
+        @Override
+        public String text() {
+            return "";
+        }
+
+        @Override
+        public void draw(DrawingBuilder drawing, Box area, Tint ground) {
+            var _ =
+                    Handle.drawAll(
+                            drawing,
+                            handles,
+                            new Box(area.x(), area.bottom() - SIDE, area.width(), SIDE));
+        }
+    }
+}

@@ -1,0 +1,168 @@
+package dev.vitrine.picture.scene;
+
+import dev.vitrine.engine.event.Event.PendingRecords;
+import dev.vitrine.engine.event.TopicPartition;
+import dev.vitrine.model.fault.LinkEnd;
+import dev.vitrine.model.projection.snapshot.ClientMetadata;
+import dev.vitrine.model.projection.snapshot.NumberedName;
+import dev.vitrine.model.projection.snapshot.Obstacles;
+import dev.vitrine.model.projection.snapshot.OutsideClient;
+import dev.vitrine.model.projection.snapshot.RequestApi;
+import dev.vitrine.model.projection.snapshot.Snapshot;
+import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.picture.shapes.DrawnElement;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// Where the clients really send and fetch, and what keeps their records from getting through. Of a
+/// client from outside it knows only what the brokers saw.
+public final class ClientTraffic {
+    /// A record without an answer is on its normal way for this long.
+    private static final long NORMAL_WAY_MS = 500;
+
+    /// How long a refusal counts. Clients try again within a second.
+    private static final long REFUSED_MS = 3_000;
+
+    private final StageScene scene;
+    private final Snapshot now;
+    private final Map<String, Map<TopicPartition, Integer>> refusals = new HashMap<>();
+
+    /// The traffic of one client for one partition.
+    ///
+    /// @param node the broker at its end; -1 for none
+    /// @param isRefused whether that broker has refused the newest records
+    public record Wire(
+            String client,
+            TopicPartition id,
+            boolean writes,
+            int node,
+            boolean isCut,
+            boolean isRefused)
+            implements DrawnElement.Value {}
+
+    ClientTraffic(StageScene scene) {
+        this.scene = scene;
+        this.now = scene.snapshot();
+    }
+
+    /// A producer that has nothing to send asks for the leader when it sends again.
+    public Wire ofProducer(ClientView client, PartitionView partition) {
+        TopicPartition id = partition.id();
+        OutsideClient seen = client.outside();
+        int node = partition.leader();
+        if (seen != null) {
+            node = lastAsked(seen.sendsTo(), partition);
+        } else if (pending(client, id) > 0
+                || (client.settings().containsKey("rate") && !client.delivery().isPaused())) {
+            node = believed(client, partition);
+        }
+        return new Wire(
+                client.name(),
+                id,
+                true,
+                node,
+                isCut(client, node),
+                Integer.valueOf(node).equals(refusals(client).get(id)));
+    }
+
+    public Wire ofConsumer(ClientView client, PartitionView partition) {
+        OutsideClient seen = client.outside();
+        int leader =
+                seen != null
+                        ? lastAsked(seen.fetchesFrom(), partition)
+                        : now.isPaused(client) ? partition.leader() : believed(client, partition);
+        int node = client.readReplicas().getOrDefault(partition.id(), leader);
+        return new Wire(client.name(), partition.id(), false, node, isCut(client, node), false);
+    }
+
+    /// A broker that knows that it does not lead sends the client on.
+    private static int lastAsked(Map<TopicPartition, Integer> brokers, PartitionView partition) {
+        int node = brokers.getOrDefault(partition.id(), partition.leader());
+        return partition.past().selfLeaders().contains(node) ? node : partition.leader();
+    }
+
+    private int believed(ClientView client, PartitionView partition) {
+        ClientMetadata known = now.metadataOf(client.name());
+        return known == null || !known.isStale()
+                ? partition.leader()
+                : known.leaders().stream()
+                        .filter(each -> each.id().equals(partition.id()))
+                        .mapToInt(ClientMetadata.Leader::node)
+                        .findFirst()
+                        .orElse(partition.leader());
+    }
+
+    private boolean isCut(ClientView client, int node) {
+        Obstacles obstacles = now.diagnostics().obstacles();
+        return node >= 0
+                && !obstacles.linkFaults().isEmpty()
+                && obstacles.isCut(NumberedName.endOf(client.name()), LinkEnd.of(node));
+    }
+
+    /// Its records without an acknowledgement; 0 while they are on their normal way.
+    public int pending(ClientView client, TopicPartition id) {
+        return overdue(client)
+                .filter(each ->
+                        each.partition() == id.partition() && each.topic().equals(id.topic()))
+                .mapToInt(PendingRecords::records)
+                .sum();
+    }
+
+    /// Whether its call of `send()` does not return.
+    public boolean isBlocked(ClientView client) {
+        return overdue(client).anyMatch(each -> each.partition() == PendingRecords.UNKNOWN);
+    }
+
+    private Stream<PendingRecords> overdue(ClientView client) {
+        long nowMs = scene.isStill() || scene.options().isLesson() ? now.atMs() : scene.nowMs();
+        return client.delivery().piles().stream()
+                .filter(each -> client.isHere() && nowMs - each.dueAtMs() >= NORMAL_WAY_MS);
+    }
+
+    public boolean isRefused(ClientView client) {
+        return !refusals(client).isEmpty();
+    }
+
+    /// The broker that has refused the newest request, by partition.
+    private Map<TopicPartition, Integer> refusals(ClientView client) {
+        return client.errors().isEmpty() || !client.isHere()
+                ? Map.of()
+                : refusals.computeIfAbsent(client.name(), _ -> findRefusals(client));
+    }
+
+    private Map<TopicPartition, Integer> findRefusals(ClientView client) {
+        Map<TopicPartition, Integer> refused = new HashMap<>();
+        Set<TopicPartition> answered = new HashSet<>();
+        for (Snapshot.Message each : now.messages().reversed()) {
+            if (each.from().equals(client.name())
+                    && each.outcome() == Snapshot.Outcome.ANSWERED
+                    && RequestApi.of(each.api()) == RequestApi.PRODUCE) {
+                for (TopicPartition id : each.about()) {
+                    if (answered.add(id)
+                            && each.refusesRecords()
+                            && now.isUp(each.to())
+                            && now.atMs() - each.endedAtMs() < REFUSED_MS
+                            && (pending(client, id) > 0 || isCertainlyAbout(each, id))) {
+                        refused.put(id, each.to());
+                    }
+                }
+            }
+        }
+        return refused;
+    }
+
+    /// Only the first error of an answer is known, and not its partition.
+    private boolean isCertainlyAbout(Snapshot.Message refusal, TopicPartition id) {
+        PartitionView partition = now.partition(id);
+        return refusal.about().size() == 1
+                || refusal.injected()
+                || (partition != null
+                        && refusal.error().startsWith("NOT_ENOUGH_REPLICAS")
+                        && partition.isr().size() < new Replication(scene, partition).minimum());
+    }
+}
