@@ -95,8 +95,10 @@ final class StoredPagesTest {
                                 .containsPattern(
                                         "(?i)class=\"right\">(\\w\\. )?"
                                                 + Pattern.quote(each.asText())));
-        assertThat(Pattern.compile(">Ann</text>").matcher(page).results().count()).as("the first order, on three brokers in several pictures").isGreaterThanOrEqualTo(3 * 4); assertThat(page).contains( ">leader</text>")
-                .isEqualTo(handout("kill-the-leader", "en"));
+        assertThat(Pattern.compile(">Ann</text>").matcher(page).results().count())
+                .as("the first order, on three brokers in several pictures")
+                .isGreaterThanOrEqualTo(3 * 4);
+        assertThat(page).contains(">leader</text>").isEqualTo(handout("kill-the-leader", "en"));
     }
 
     @Test
@@ -122,7 +124,9 @@ final class StoredPagesTest {
                                     .filter(name -> !page.contains("\"name\":\"" + name + "\"")))
                     .as("missing moments")
                     .isEmpty();
-            assertThat(Pattern.compile("\"shots\":\\[(\\{[^}]*},){30}").matcher(page).find()).as("a step has a movement of many frames").isTrue();
+            assertThat(Pattern.compile("\"shots\":\\[(\\{[^}]*},){30}").matcher(page).find())
+                    .as("a step has a movement of many frames")
+                    .isTrue();
         }
     }
 }

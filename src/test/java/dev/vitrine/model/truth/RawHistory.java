@@ -76,6 +76,9 @@ final class RawHistory {
     /// When each client last sent a request, by keys such as `shop Produce` and `shop Produce 2`.
     final Map<String, Long> requests = new HashMap<>();
 
+    /// The newest request that has named a partition, by its client, its API and the partition.
+    final Map<String, Event.RequestReceived> asked = new HashMap<>();
+
     /// Each change of a leader, by its partition.
     final List<Fact> leaderChanges = new ArrayList<>();
 
@@ -184,6 +187,8 @@ final class RawHistory {
             }
             case Event.RequestReceived e when e.fromNode() == Event.OUTSIDE -> {
                 requests.put(e.clientId() + " " + e.api(), e.atMs());
+                ids(e.partitions())
+                        .forEach(id -> asked.put(e.clientId() + " " + e.api() + " " + id, e));
                 requests.put(e.clientId() + " " + e.api() + " " + e.node(), e.atMs());
             }
             case Event.ResponseSent e when e.toNode() == Event.OUTSIDE -> {

@@ -188,12 +188,7 @@ final class RecordClaims {
                                                                 > 1))
                                 || truth.history.has(
                                         it.partition() + " (compacted|begins at [1-9].*)"));
-        claims.add(
-                "sign NOTE",
-                "ends at #",
-                (it, truth) ->
-                        truth.replica(it.partition(), it.node()).stream()
-                                .allMatch(log -> log.logEndOffset() == it.number(1)));
+
         claims.add(
                 "sign EMPTY_DISK",
                 "empty disk.*",

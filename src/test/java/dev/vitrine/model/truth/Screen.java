@@ -10,8 +10,11 @@ import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.model.projection.wait.Wait;
 import dev.vitrine.picture.StageLayout;
+import dev.vitrine.picture.frames.grid.GroupBar;
 import dev.vitrine.picture.frames.topics.FlowLayout;
+import dev.vitrine.picture.scene.ClientTraffic;
 import dev.vitrine.picture.scene.RecordContents;
+import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawingInput;
 import dev.vitrine.picture.shapes.DrawingSource;
 import dev.vitrine.picture.shapes.DrawnElement;
@@ -21,6 +24,7 @@ import dev.vitrine.ui.draw.FontMeasure;
 import dev.vitrine.ui.model.ClusterStatus;
 import dev.vitrine.ui.model.Inspection;
 import dev.vitrine.ui.model.WindowModel;
+import dev.vitrine.ui.run.StillRecords;
 import dev.vitrine.ui.theme.Theme;
 import dev.vitrine.ui.view.logs.StageRecords;
 
@@ -76,6 +80,22 @@ final class Screen {
                 other == Picture.ONE_PARTITION
                         ? new TopicPartition(RandomStudent.ORDERS, 0)
                         : null);
+    }
+
+    /// The stage in a window of 1366x768.
+    Drawing onLaptop(Snapshot now) {
+        return Fx.on(() ->
+                StillRecords.settled(() ->
+                        stage.draw(
+                                new DrawingInput(
+                                        now,
+                                        now.atMs(),
+                                        1_366,
+                                        590,
+                                        0,
+                                        null,
+                                        Theme.LIGHT.palette()),
+                                measure)));
     }
 
     /// When that happened or began which the sentence is about.
@@ -187,7 +207,11 @@ final class Screen {
     }
 
     private static void add(DrawnElement element, Set<Statement> all) {
-        if (element.value() instanceof SignMeaning meaning
+        if (element.value() instanceof GroupBar bar) {
+            all.addAll(ShapeClaims.of(bar));
+        } else if (element.value() instanceof ClientTraffic.Wire wire) {
+            all.add(ShapeClaims.of(wire));
+        } else if (element.value() instanceof SignMeaning meaning
                 && meaning.sign() != null
                 && element.role() != DrawnElement.Role.RECORD) {
             if (!element.text().isEmpty()) {

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /// The records that producers were told are stored, and which of them the leaders' logs lack.
 final class SentRecords {
@@ -31,14 +32,28 @@ final class SentRecords {
 
     private final Map<RecordId, RecordFate.State> verdicts = new HashMap<>();
 
+    private final Set<RecordId> answered = new HashSet<>();
+
+    /// The records of a producer that are neither acknowledged nor given up.
+    List<LedgerEntry.Sent> pending(String producer) {
+        List<LedgerEntry.Sent> all = sent.getOrDefault(producer, List.of());
+        return IntStream.range(0, all.size())
+                .filter(i -> !answered.contains(new RecordId(producer, i + 1L)))
+                .mapToObj(all::get)
+                .toList();
+    }
+
     void take(LedgerEntry entry) {
         if (entry instanceof LedgerEntry.Sent record) {
             sent.computeIfAbsent(record.producer(), _ -> new ArrayList<>()).add(record);
         } else if (entry
                 instanceof LedgerEntry.Acknowledged(RecordId id, int partition, long offset)) {
             LedgerEntry.Sent record = sent.get(id.producer()).get((int) id.number() - 1);
+            answered.add(id);
             acknowledged.add(
                     new Acknowledged(id, record.key(), record.topic() + "-" + partition, offset));
+        } else if (entry instanceof LedgerEntry.Failed failed) {
+            answered.add(failed.id());
         } else if (entry instanceof LedgerEntry.Ruled ruled) {
             ruled.verdicts().forEach(each -> verdicts.put(each.id(), each.state()));
         }

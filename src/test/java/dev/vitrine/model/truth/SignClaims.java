@@ -525,7 +525,7 @@ final class SignClaims {
                 claims,
                 "it repeats a record, a name, a setting or the teacher's words, and infers nothing",
                 """
-                RECORDS VALUE PIN OFFSETS TIMES BATCH_SETTINGS COMMIT_RULE ON_FAILURE ISOLATION
+                RECORDS VALUE PIN OFFSETS TIMES BATCH_SETTINGS COMMIT_RULE ON_FAILURE
                 SIZE_LIMIT AGE_LIMIT NAME_TAG PORT RACK TOPIC_NAME AUTO_CREATE TOMBSTONE MARKER
                 BOOTSTRAP_SERVER
                 """);
@@ -553,8 +553,8 @@ final class SignClaims {
                 "a lesson has to ask for it; the facts of that step and a golden drawing check it",
                 """
                 HANDOVER ONLY_COPY CAUGHT_UP UNCLEAN_LEADER EPOCH_RECORDS CHANGED_LOG ACKS
-                TOLD_OFFSET KEPT REQUESTS BATCH LINGERING BATCH_COSTS BATCH_BYTES RESET
-                RESET_REFUSED START MISSED HOLDS REPEATED UNACKNOWLEDGED OVERTAKEN
+                TOLD_OFFSET REQUESTS BATCH LINGERING BATCH_COSTS BATCH_BYTES RESET
+                RESET_REFUSED START HOLDS REPEATED UNACKNOWLEDGED OVERTAKEN
                 LATEST ORDER REMAINDER MOVED NOTHING_MOVED SHARE KEY_ORDER TABLE SEGMENT
                 ACTIVE_SEGMENT SAME_PLACE READERS STOPPED GAVE_UP NEW_MEMBER WITHOUT_CONTROLLER
                 NEW_TOPIC UNREAD_TOPIC

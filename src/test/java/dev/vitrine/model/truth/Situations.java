@@ -11,7 +11,8 @@ final class Situations {
     /// `-Dsituations=lost.*` chooses some by their names.
     static Stream<Arguments> chosen() {
         String names = System.getProperty("situations", ".*");
-        return all().filter(each -> each.get()[0].toString().matches(names));
+        return Stream.concat(all(), shapes())
+                .filter(each -> each.get()[0].toString().matches(names));
     }
 
     private static Stream<Arguments> all() {
@@ -74,7 +75,7 @@ cut 3 any
 cut 2 1
 cut 2 3
 ? shop still writes to broker 2.*acks=1.*
-! ends at .*
+! thinks it is the leader
 ! ([2-9][0-9]|[0-9]{3}) lost, unnoticed
 heal
 ? shop lost .*acks=1.*
@@ -169,5 +170,98 @@ kill 2
 kill 3
 ? Two of three controllers are dead.*
 """));
+    }
+
+    /// One cluster, healthy and with eight troubles. [FailureShapesTest] draws their stored runs.
+    private static Stream<Arguments> shapes() {
+        return Stream.of(
+                shape(
+                        "healthy",
+"""
+! committed 8
+"""),
+                shape(
+                        "refused",
+"""
+kill 3
+! has [0-9]+, lacks [4-9]
+{'configure':{'topic':'orders','setting':'min.insync.replicas','value':'3'}}
+! refused
+! 8 pending
+"""),
+                shape(
+                        "cut-off",
+"""
+cut 3 1
+cut 3 2
+! thinks it is the leader
+! 8 pending
+"""),
+                shape(
+                        "slow-follower",
+"""
+delay FETCH 3->1 20000
+! 9 behind
+"""),
+                shape(
+                        "lag",
+"""
+{'pauseClient':'cook1'}
+! committed offsets: orders-0; [0-9]+; [34][0-9].*
+"""),
+                shape(
+                        "rebalance",
+"""
+{'crashClient':'cook2'}
+{'startConsumer':{'name':'my-cook','topics':['orders'],'group':'kitchen'}}
+! rebalancing
+"""),
+                shape(
+                        "deleted",
+"""
+{'pauseClient':'cook1'}
+{'configure':{'allBrokers':true,'setting':'log.retention.check.interval.ms','value':'1000'}}
+{'configure':{'topic':'orders','setting':'segment.ms','value':'2000'}}
+{'configure':{'topic':'orders','setting':'retention.ms','value':'4000'}}
+! [1-9][0-9] deleted unread
+"""),
+                shape(
+                        "transaction",
+"""
+{'stopClient':'shop'}
+{'startProducer':{'name':'shop','topic':'orders','transactionalId':'till',KEYS}}
+{'beginTransaction':'shop'}
+{'send':{'producer':'shop','records':27}}
+! 9 held back
+"""),
+                shape(
+                        "lost",
+"""
+{'stopClient':'shop'}
+{'startProducer':{'name':'shop','topic':'orders','acks':'1','recordsPerSecond':3,KEYS}}
+! committed 8
+cut 3 1
+cut 3 2
+! [3-9] lost.*
+{'pauseClient':'shop'}
+heal
+"""));
+    }
+
+    private static Arguments shape(String name, String trouble) {
+        String start =
+"""
+{'createTopic':{'name':'orders','replicas':[[1,2,3],[2,3,1],[3,1,2]]}}
+{'startConsumer':{'name':'cook1','topics':['orders'],'group':'kitchen','settings':{'isolation.level':'read_committed'}}}
+{'startConsumer':{'name':'cook2','topics':['orders'],'group':'kitchen','settings':{'isolation.level':'read_committed'}}}
+{'startProducer':{'name':'shop','topic':'orders','recordsPerSecond':3,KEYS}}
+! committed [5-9]
+""";
+        return Arguments.of(
+                "shape-" + name,
+                (start + trouble)
+                        .replace(
+                                "KEYS",
+                                "'keys':['Gil','Ben','Ann','Kim','Max','Eve','Lea','Pia','Cem'],'values':['soup','tea','rice','cake']"));
     }
 }

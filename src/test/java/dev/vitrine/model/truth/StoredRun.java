@@ -79,20 +79,27 @@ record StoredRun(Path folder, String name) {
     /// @param onLook gets the statements and the witness of each look
     /// @return the objections
     List<String> judge(BiConsumer<Set<Statement>, Witness> onLook) throws IOException {
-        List<Event> events = new ArrayList<>();
         SeenRun seen = new SeenRun();
         Judge judge = new Judge(seen);
+        replay(
+                seen,
+                (step, now) -> {
+                    onLook.accept(judge.look(now, step.picture()), now.truth());
+                    step.expectations().forEach(judge::expect);
+                });
+        return judge.objections();
+    }
+
+    void replay(SeenRun seen, BiConsumer<Judge.Step, SeenRun.Moment> onLook) throws IOException {
+        List<Event> events = new ArrayList<>();
         try (Recording recording = RecordingFile.open(folder.resolve(name + RecordingFile.SUFFIX));
                 InputStream in =
                         new ZstdInputStream(Files.newInputStream(folder.resolve(name + WITNESS)))) {
             recording.events(0, recording.size(), events::add);
             for (Judge.Step step : JSON.readValue(in, Judge.Step[].class)) {
-                SeenRun.Moment now = seen.take(step.look(), events);
-                onLook.accept(judge.look(now, step.picture()), now.truth());
-                step.expectations().forEach(judge::expect);
+                onLook.accept(step, seen.take(step.look(), events));
             }
         }
-        return judge.objections();
     }
 
     @Override

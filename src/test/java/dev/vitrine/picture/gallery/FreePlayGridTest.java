@@ -170,4 +170,23 @@ final class FreePlayGridTest extends GridLesson {
         assertThat(frames).extracting(Box::x).containsOnly(frames.getFirst().x());
         assertThat(new StageMeasure(drawing).faults()).isEmpty();
     }
+
+    @Test
+    void aRefusalTravelsBackOnTheWireOfItsRecords() {
+        script.connect("shop", 2, "java");
+        script.ask("shop", 2, "Produce", "orders-1");
+        script.pass(10_000).grow("orders", 0, 1);
+        var _ = at(0, null);
+        var _ = at(10, null);
+        script.answer("shop", 2, "Produce", "NOT_ENOUGH_REPLICAS");
+        var _ = at(1_000, null);
+
+        String id = "way-REFUSAL-orders-1--1@2";
+        Drawing early = at(1_000 + RecordFlow.TRAVEL_MS / 4, null);
+        assertThat(box(early, id).centreY()).isEqualTo(box(early, "sends-shop-orders-1").centreY());
+        assertThat(box(at(1_000 + RecordFlow.TRAVEL_MS / 2, null), id).x())
+                .isLessThan(box(early, id).x());
+        assertThat(at(2_000, null).element(id)).isNull();
+        assertThat(stage.flow().ways()).isEmpty();
+    }
 }

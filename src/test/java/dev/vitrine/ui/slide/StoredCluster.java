@@ -11,6 +11,7 @@ import dev.vitrine.cluster.workload.ledger.Ledger;
 import dev.vitrine.cluster.workload.ledger.ReadRun;
 import dev.vitrine.cluster.workload.ledger.RecordFate;
 import dev.vitrine.cluster.workload.ledger.RecordId;
+import dev.vitrine.cluster.workload.ledger.Score;
 import dev.vitrine.engine.event.Event;
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.model.fault.Fault;
@@ -156,5 +157,10 @@ final class StoredCluster implements RunData {
     @Override
     public List<Fault> faults() {
         return moment.faults();
+    }
+
+    @Override
+    public Score score() {
+        return moment.score();
     }
 }

@@ -6,17 +6,12 @@ import dev.vitrine.Sweep;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.file.LessonLibrary;
-import dev.vitrine.model.projection.snapshot.Snapshot;
+import dev.vitrine.picture.DrawingFile;
 import dev.vitrine.picture.shapes.Drawing;
-import dev.vitrine.picture.shapes.DrawingInput;
-import dev.vitrine.picture.shapes.DrawingSource;
-import dev.vitrine.picture.shapes.TextMeasure;
 import dev.vitrine.run.player.Audience;
 import dev.vitrine.ui.draw.HeadlessDrawing;
-import dev.vitrine.ui.draw.Picture;
 import dev.vitrine.ui.slide.PlayedLesson;
 import dev.vitrine.ui.slide.StoredLesson.Source;
-import dev.vitrine.ui.theme.Theme;
 import dev.vitrine.ui.web.PageFormat;
 
 import org.junit.jupiter.api.DynamicTest;
@@ -52,7 +47,7 @@ final class LessonMotionTest {
         for (Map.Entry<String, List<Drawing>> each : faults.entrySet()) {
             String name = (lesson.id() + " " + each.getKey()).replaceAll("[^\\w.]+", "-");
             for (int i = 0; i < each.getValue().size(); i++) {
-                keep(each.getValue().get(i), FOLDER.resolve(name).resolve(i + ".png"));
+                DrawingFile.save(each.getValue().get(i), FOLDER.resolve(name).resolve(i + ".png"));
             }
         }
         assertThat(faults.keySet()).as(lesson.id()).isEmpty();
@@ -87,37 +82,5 @@ final class LessonMotionTest {
             assertThat(played.play(filming).broken()).isEmpty();
         }
         return faults;
-    }
-
-    private static void keep(Drawing frame, Path file) throws IOException {
-        DrawingSource source =
-                new DrawingSource() {
-                    @Override
-                    public String id() {
-                        return "frame";
-                    }
-
-                    @Override
-                    public String describe(Snapshot snapshot) {
-                        return "";
-                    }
-
-                    @Override
-                    public Drawing draw(DrawingInput input, TextMeasure measure) {
-                        return frame;
-                    }
-                };
-        Picture.write(
-                HeadlessDrawing.of(() ->
-                        Picture.of(
-                                source,
-                                Snapshot.EMPTY,
-                                0,
-                                null,
-                                Theme.LIGHT,
-                                frame.width(),
-                                frame.height(),
-                                1)),
-                file);
     }
 }
