@@ -147,8 +147,14 @@ final class FindingClaims {
                 "finding REFUSED",
                 "Broker # refused @ with @",
                 (it, truth) ->
-                        truth.history.count(it.word(2) + " got " + it.word(3), truth.nowMs - 31_000)
-                                > 0);
+                        truth.history.requests.keySet().stream()
+                                        .anyMatch(each ->
+                                                each.startsWith(it.word(2) + " ")
+                                                        && each.endsWith(" " + it.word(1)))
+                                && truth.history.count(
+                                                it.word(2) + " got " + it.word(3),
+                                                truth.nowMs - 31_000)
+                                        > 0);
         claims.add(
                 "finding FENCED",
                 "Broker # refused @ with @",

@@ -176,8 +176,9 @@ final class SignClaims {
                         it.statement().about().getFirst() instanceof Subject.OfClient
                                 ? truth.hasLost(it.client(), it.number(1))
                                 : truth.hasLost(it.partition()::equals, it.number(1))
-                                        || (truth.sent.everMissing(each ->
-                                                each.partition().equals(it.partition()))
+                                        || (it.number(1) <= it.statement().offsets().size()
+                                                && truth.sent.everMissing(each ->
+                                                        each.partition().equals(it.partition()))
                                                         > it.number(1)
                                                 && (truth.history.count(
                                                                         "\\d+ gave up "

@@ -26,6 +26,21 @@ final class Situations {
                         {'send':{'producer':'shop','records':6}}
                         ! committed offsets: orders-0; 6; .*
                         """),
+                // The records were read, so they are not "deleted unread".
+                Arguments.of(
+                        "deleted-after-reset",
+"""
+{'createTopic':{'name':'orders','replicas':[[1,2,3],[2,3,1]]}}
+{'startProducer':{'name':'shop','topic':'orders'}}
+{'startConsumer':{'name':'cook','topics':['orders'],'group':'kitchen'}}
+{'send':{'producer':'shop','records':6,'partition':0}}
+! committed 6
+{'stopClient':'cook'}
+{'setOffsets':{'group':'kitchen','partition':'orders-0','offset':0}}
+{'configure':{'allBrokers':true,'setting':'log.retention.check.interval.ms','value':'1000'}}
+{'configure':{'topic':'orders','setting':'retention.ms','value':'1000'}}
+! deleted up to 6
+"""),
                 Arguments.of(
                         "transaction",
 """

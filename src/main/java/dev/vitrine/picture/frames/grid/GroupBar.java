@@ -1,7 +1,9 @@
 package dev.vitrine.picture.frames.grid;
 
+import dev.vitrine.cluster.workload.ledger.GroupPosition;
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.model.projection.snapshot.ClientActivity;
+import dev.vitrine.model.projection.snapshot.FetchPosition;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.model.projection.snapshot.Snapshot.Lag;
@@ -15,6 +17,7 @@ import dev.vitrine.picture.scene.ProgressFinder;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawnElement;
 
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /// How far a group is in a partition, as offsets on a bar.
@@ -72,6 +75,15 @@ public record GroupBar(
                             .findFirst()
                             .orElse(missed);
         }
+        if (missed.size() > 0) {
+            missed =
+                    new Range(
+                            Math.clamp(
+                                    readUpTo(model, group, id, missed.to()),
+                                    missed.from(),
+                                    missed.to()),
+                            missed.to());
+        }
         return new GroupBar(
                 group.name(),
                 new Subject.OfReplica(id.topic(), id.partition(), partition.leader()),
@@ -87,6 +99,28 @@ public record GroupBar(
     private static Stream<ClientActivity> activities(Snapshot now, GroupView group) {
         return now.usage().clients().values().stream()
                 .filter(each -> each.group().equals(group.name()) && !each.hasLeft());
+    }
+
+    /// One past the last record before an offset that the group is known to have got. Its commit
+    /// can be lower: after a crash, or a reset.
+    private static long readUpTo(GridModel model, GroupView group, TopicPartition id, long before) {
+        GroupPosition position = model.contents().position(group.name(), id);
+        LongStream inApp =
+                position == null
+                        ? LongStream.empty()
+                        : LongStream.concat(
+                                LongStream.of(position.knownFrom()),
+                                position.reads().stream()
+                                        .mapToLong(each -> each.offset() + 1)
+                                        .filter(next -> next <= before));
+        LongStream outside =
+                model.scene().snapshot().usage().clients().values().stream()
+                        .filter(each -> !each.isInApp() && each.group().equals(group.name()))
+                        .flatMap(each -> Stream.ofNullable(each.readings().get(id)))
+                        .filter(each ->
+                                each.jump() == null && each.records() > 0 && each.start() < before)
+                        .mapToLong(FetchPosition::position);
+        return LongStream.concat(inApp, outside).max().orElse(0);
     }
 
     GroupBar withSpan(long offsets) {
