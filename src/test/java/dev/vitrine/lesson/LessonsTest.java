@@ -22,6 +22,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 import java.io.IOException;
@@ -32,6 +33,7 @@ import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -134,9 +136,10 @@ final class LessonsTest {
         assertThat(played.facts()).hasSameSizeAs(lesson.facts());
     }
 
-    /// Facts do not check the answers, so this test does.
+    /// Facts do not check the answers, so this test does. It waits for all lessons.
     @Test
     @Tag(Generated.WRITES)
+    @Timeout(value = 30, unit = TimeUnit.MINUTES)
     void rightAnswersAreTheExpectedOnes() throws Exception {
         Map<String, Map<String, String>> found = new LinkedHashMap<>();
         for (Map.Entry<Lesson, Future<Outcome>> each : PLAYED.entrySet()) {

@@ -94,6 +94,10 @@ public final class StoredLesson implements PlayedLesson {
     }
 
     private final Lesson lesson;
+
+    /// The lesson as it was played. A translation can send other contents.
+    private final Lesson english;
+
     private final List<StoredCall> calls;
     private final StoredCluster left;
     private final @Nullable StoredCluster right;
@@ -115,6 +119,7 @@ public final class StoredLesson implements PlayedLesson {
 
     private StoredLesson(Source source, Lesson lesson) {
         this.lesson = lesson;
+        english = source.read(LessonLibrary.ENGLISH);
         calls = StoredCall.read(source.calls());
         left = new StoredCluster(source.left());
         right = lesson.sideBySide() == null ? null : new StoredCluster(source.right());
@@ -283,14 +288,18 @@ public final class StoredLesson implements PlayedLesson {
 
     /// A fault has the numbers of its brokers. Every other action is as the lesson has it.
     private Action action(String text) {
+        int index = actionsOf(english).stream().map(Action::text).toList().indexOf(text);
+        return index < 0 ? Action.parse(text) : actionsOf(lesson).get(index);
+    }
+
+    /// Those of the present step come first.
+    private List<Action> actionsOf(Lesson any) {
         return Stream.of(
-                        begun.actions().stream(),
-                        lesson.actions().stream(),
-                        lesson.trial().controls().stream().flatMap(each -> each.actions().stream()))
+                        any.allSteps().get(any.stepNumbers().indexOf(number)).actions().stream(),
+                        any.actions().stream(),
+                        any.trial().controls().stream().flatMap(each -> each.actions().stream()))
                 .flatMap(each -> each)
-                .filter(each -> each.text().equals(text))
-                .findFirst()
-                .orElseGet(() -> Action.parse(text));
+                .toList();
     }
 
     static FactResult result(Expectation fact, boolean holds, String found, ExpressionValues now) {
