@@ -42,7 +42,7 @@ final class LessonsJourneyTest {
                     () ->
                             new Subject.OfPartition("orders", 0)
                                             .equals(open.window().model().selectionProperty().get())
-                                    && isChosen(open, "zoom-logs"));
+                                    && isChosen(open, "zoom-fit"));
             open.click("#step-2-1");
             Await.until("the second chapter", () -> tells(lesson, first, 1));
             assertThat(Fx.on(() -> lesson.chapters().getFirst().progress()))

@@ -54,6 +54,7 @@ final class StageWordsTest {
                                 "(?<!read_)committe[dt](?! %s)",
                                 "CommitRule",
                                 "FailureNote",
+                                "GroupBars",
                                 "LagText",
                                 "ProgressRule",
                                 "StartNote"))

@@ -224,7 +224,7 @@ class DrawingViewTest {
         assertThat(actions)
                 .extracting(DrawingAction::text)
                 .containsExactly(
-                        "kill 1", "pause 1", "more 1", "kill 2", "pause 2", "more 2", "kill 3",
-                        "pause 3", "more 3");
+                        "pause 1", "kill 1", "more 1", "pause 2", "kill 2", "more 2", "pause 3",
+                        "kill 3", "more 3");
     }
 }

@@ -29,8 +29,7 @@ public record LogMarks(
         return add(partition, drawn, title, heights, scene.shownGroups().shown(partition.id()));
     }
 
-    /// @param marked the groups that get marks. Of the others, only notes that a text refers to
-    ///   stay
+    /// @param marked the groups that get a flag and ticks. Only a lesson has notes about the others
     public LogSlot add(
             PartitionView partition,
             LogDrawing drawn,
@@ -55,7 +54,7 @@ public record LogMarks(
                         .stream()
                         .filter(note -> !drawnElsewhere.contains(note.meaning().sign()))
                         .filter(note ->
-                                note.isNamed()
+                                scene.options().isLesson()
                                         || others.stream().noneMatch(note.meaning()::isAbout))
                         .forEach(lines::add);
         new LogSigns(new Replication(scene, partition), lines, lines.all(!groups.isEmpty())).draw();
