@@ -52,6 +52,7 @@ public enum MarkRoom {
                 lines(scene),
                 isRead(scene) ? spare : 0,
                 linesOfShareGroup(),
+                false,
                 false);
     }
 

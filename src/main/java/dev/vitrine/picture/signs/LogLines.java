@@ -9,6 +9,7 @@ package dev.vitrine.picture.signs;
 /// @param spare for what does not fit into the line of its group
 /// @param ofShareGroup how many of the lines a share group gets
 /// @param hangsFlags whether flags prefer the spare line to the one above
+/// @param hasBars whether each group has a bar that names its committed offset
 public record LogLines(
         double above,
         double offsets,
@@ -18,8 +19,9 @@ public record LogLines(
         int count,
         double spare,
         int ofShareGroup,
-        boolean hangsFlags) {
-    public static final LogLines NONE = new LogLines(0, 0, 0, 0, 0, 0, 0, 1, false);
+        boolean hangsFlags,
+        boolean hasBars) {
+    public static final LogLines NONE = new LogLines(0, 0, 0, 0, 0, 0, 0, 1, false, false);
 
     /// From the cells to the middle of the offsets, and the height of their line.
     public static final double TO_OFFSETS = 13;

@@ -71,19 +71,21 @@ record LargeRow(double replicas, double cell, LogLines lines) {
                         && scene.groups().stream().noneMatch(Snapshot.GroupView::isShared);
         int count =
                 hasOneGroup ? (MarkRoom.hasAclLine(scene) ? 2 : 1) : MarkRoom.FLAGS.lines(scene);
+        boolean hasBars = !scene.options().isLesson() && !scene.isNarrow();
         Set<Part> has = EnumSet.noneOf(Part.class);
-        List<LargeRow> sizes = new ArrayList<>(List.of(with(has, most, count, isSpread)));
+        List<LargeRow> sizes = new ArrayList<>(List.of(with(has, most, count, isSpread, hasBars)));
         for (Part part : hasWideCells ? OF_WIDE_CELLS : List.of(Part.values())) {
             if ((part != Part.EPOCHS || scene.chapterNames(Sign.EPOCH_RECORDS))
                     && (part != Part.SHARE_LINES || !hasOneGroup)) {
                 has.add(part);
             }
-            sizes.add(with(has, most, count, isSpread));
+            sizes.add(with(has, most, count, isSpread, hasBars));
         }
         return sizes;
     }
 
-    private static LargeRow with(Set<Part> has, LogLines most, int count, boolean isSpread) {
+    private static LargeRow with(
+            Set<Part> has, LogLines most, int count, boolean isSpread, boolean hasBars) {
         double cell = has.contains(Part.GOOD_CELL) ? CELL_GOOD : CELL_MIN;
         cell = has.contains(Part.VALUES) ? CELL_WITH_VALUE : cell;
         int lines =
@@ -106,7 +108,8 @@ record LargeRow(double replicas, double cell, LogLines lines) {
                         hasShares ? most.count() : lines,
                         has.contains(Part.SPARE) ? LINE : 0,
                         hasShares ? most.ofShareGroup() : 1,
-                        true));
+                        true,
+                        hasBars));
     }
 
     /// The height from which a row has its offsets and the lines of two groups.

@@ -215,7 +215,16 @@ final class PartitionRow {
         if (!showsPastCommit()) {
             LogLines heights =
                     new LogLines(
-                            above, top - cells.bottom(), 0, 0, GROUP_LINE, lines(), 0, 1, false);
+                            above,
+                            top - cells.bottom(),
+                            0,
+                            0,
+                            GROUP_LINE,
+                            lines(),
+                            0,
+                            1,
+                            false,
+                            false);
             var _ =
                     new LogMarks(sheet.scene(), sheet.contents(), sheet.placer(), Set.of())
                             .add(partition, drawn, List.of(), heights);

@@ -34,12 +34,8 @@ record CommittedFlags(LogSlot lines, ProgressRule rule, Note note) {
     /// @param position the group's mark in that line; null for none
     /// @return the box of the flag; null if there is no room for it
     @Nullable Box draw(Box own, @Nullable Box position) {
-        // In the grid of free play, the bar of the group has an offset that is not in view.
-        if (lines.heights().hangsFlags()
-                && rule.progress().committed() >= 0
-                && !hasPole()
-                && !rule.scene().options().isLesson()
-                && !rule.scene().isNarrow()) {
+        // The bar of the group has an offset that is not in view.
+        if (lines.heights().hasBars() && rule.progress().committed() >= 0 && !hasPole()) {
             return null;
         }
         List<String> brief = List.of(note.forms().getLast());
