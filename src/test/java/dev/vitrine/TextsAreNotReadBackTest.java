@@ -55,6 +55,8 @@ final class TextsAreNotReadBackTest {
                     Map.entry(
                             "model.projection.finding.TopicFindings",
                             "the value of cleanup.policy"),
+                    Map.entry("picture.scene.ClientTraffic", "Kafka's name of an error"),
+                    Map.entry("picture.frames.parts.Handle", "the id of an offer"),
                     Map.entry("ui.model.NewsLessons", "Kafka's names of errors"),
                     Map.entry("ui.model.StartingPoint", "its lists of names and dishes"),
                     Map.entry("model.projection.Keyframe", "names of the JDK's classes"),

@@ -160,7 +160,9 @@ final class Bands {
     private void keepTopics(Drawing drawing) {
         List<DrawnElement> headings =
                 drawing.elements().stream()
-                        .filter(each -> new Subject.OfTopic(each.text()).equals(each.subject()))
+                        .filter(each ->
+                                each.subject() instanceof Subject.OfTopic
+                                        && each.role() != DrawnElement.Role.READING)
                         .toList();
         for (DrawnElement row : drawing.elements()) {
             String topic =
@@ -170,7 +172,7 @@ final class Bands {
                         case null, default -> "";
                     };
             headings.stream()
-                    .filter(each -> each.text().equals(topic))
+                    .filter(each -> new Subject.OfTopic(topic).equals(each.subject()))
                     .map(DrawnElement::bounds)
                     .filter(heading -> heading.y() < row.bounds().centreY())
                     .max(Comparator.comparingDouble(Box::y))
