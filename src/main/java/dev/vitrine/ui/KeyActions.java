@@ -4,7 +4,6 @@ import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.model.fault.Fault;
 import dev.vitrine.model.projection.snapshot.FrameTraffic.Held;
-import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.shapes.RecordHighlight;
@@ -57,10 +56,7 @@ record KeyActions(
 
     @Override
     public void togglePlug() {
-        Snapshot now = model.snapshot();
-        int node = model.selectedNode();
-        boolean isCut =
-                now.node(node) != null && (now.isCutOff(node) || !now.cutPairsOf(node).isEmpty());
+        boolean isCut = model.snapshot().hasOwnCut(model.selectedNode());
         menu.runOnSelected(isCut ? "reconnect" : "cut-from-brokers");
     }
 

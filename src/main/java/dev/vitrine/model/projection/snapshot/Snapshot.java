@@ -952,6 +952,11 @@ public record Snapshot(
                 .toList();
     }
 
+    /// Whether a node is cut off, or is one of a pair that is cut.
+    public boolean hasOwnCut(int node) {
+        return node(node) != null && (isCutOff(node) || !cutPairsOf(node).isEmpty());
+    }
+
     /// The partitions that a running client fetches without being a member of a group.
     public List<TopicPartition> chosenBy(String client) {
         ClientActivity its = usage().clients().get(client);

@@ -96,7 +96,7 @@ record BrokerNetwork(Grid grid) {
                             Shape.Dash.SOLID));
         }
         Subject broker = new Subject.OfNode(node.id());
-        boolean isCut = isCutOff || !apart.isEmpty();
+        boolean isCut = now.hasOwnCut(node.id());
         if (isCut) {
             String text = isCutOff ? say("cut off") : say("cut from %s", Replication.listed(apart));
             grid.placer()

@@ -4,7 +4,8 @@
 /// 2. [GridFrame]: where everything is. `RowSizes` chooses the large rows, `GridLine` folds empty
 ///    partitions, `GroupSpans` lets groups share a column, and a [GridRow] has the lines of a row
 /// 3. [Grid]: draws it, with `RowLabels`, `ReplicaCells`, `ThinLogs`, `GroupColumns` and
-///    [GridWires]
+///    [GridWires]. `Piles`, `WireMarks`, `CopyWires`, `BrokerNetwork` and `GroupBars` draw the
+///    trouble of each part
 @NullMarked
 package dev.vitrine.picture.frames.grid;
 
