@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import dev.vitrine.engine.event.Event;
 import dev.vitrine.engine.event.Reason;
+import dev.vitrine.engine.event.StoredName;
 
 import java.util.List;
 import java.util.Objects;
@@ -81,7 +82,7 @@ final class EventMigration {
     }
 
     private static String typed(Class<?> kind) {
-        return "{\"type\":\"" + kind.getSimpleName() + "\"";
+        return "{\"type\":\"" + StoredName.of(kind) + "\"";
     }
 
     private static String withFieldsOfToday(String line) {
@@ -90,7 +91,7 @@ final class EventMigration {
             JsonNode message = event.remove("reason");
             if (message != null && event.path("why").asText().isEmpty()) {
                 event.putObject("why")
-                        .put("type", Reason.MemberRequested.class.getSimpleName())
+                        .put("type", StoredName.of(Reason.MemberRequested.class))
                         .put("message", message.asText());
             }
             return event.toString();

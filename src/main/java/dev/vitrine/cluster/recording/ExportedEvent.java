@@ -14,6 +14,7 @@ import com.fasterxml.jackson.databind.ser.std.StdSerializer;
 import dev.vitrine.engine.event.Event;
 import dev.vitrine.engine.event.Reason;
 import dev.vitrine.engine.event.ReasonText;
+import dev.vitrine.engine.event.StoredName;
 
 import java.io.IOException;
 
@@ -34,7 +35,7 @@ final class ExportedEvent {
                         .addMixIn(Event.class, Typed.class)
                         .addModule(new SimpleModule("text").addSerializer(new ReasonWriter()));
         for (Class<?> kind : Event.class.getPermittedSubclasses()) {
-            builder.registerSubtypes(new NamedType(kind, kind.getSimpleName()));
+            builder.registerSubtypes(new NamedType(kind, StoredName.of(kind)));
         }
         return builder.build();
     }

@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.jsontype.NamedType;
 
 import dev.vitrine.engine.controller.ReasonJson;
+import dev.vitrine.engine.event.StoredName;
 
 /// Values of a type as JSON lines: records with their fields by name, and the kind of a sealed type
 /// as `type`. Bytes are in base64.
@@ -41,7 +42,7 @@ final class JsonLines<T> {
                         .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
                         .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
         for (Class<?> kind : sealed.getPermittedSubclasses()) {
-            builder.registerSubtypes(new NamedType(kind, kind.getSimpleName()));
+            builder.registerSubtypes(new NamedType(kind, StoredName.of(kind)));
         }
         JsonMapper mapper = builder.build();
         mapper.getFactory()

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 
 import dev.vitrine.cluster.live.CapturedBytes;
 import dev.vitrine.engine.event.Event;
+import dev.vitrine.engine.event.StoredName;
 
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +22,7 @@ final class RecordingReader {
     /// Start of the lines with bytes. Lines with events have other types.
     private static final List<String> BODIES =
             Stream.of(CapturedBytes.class.getPermittedSubclasses())
-                    .map(kind -> "{\"type\":\"" + kind.getSimpleName() + "\"")
+                    .map(kind -> "{\"type\":\"" + StoredName.of(kind) + "\"")
                     .toList();
 
     private static final String ENTRY = "{\"atMs\"";

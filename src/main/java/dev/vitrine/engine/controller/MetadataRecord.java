@@ -12,6 +12,7 @@ import dev.vitrine.engine.config.Secrets;
 import dev.vitrine.engine.event.QuotaEntity;
 import dev.vitrine.engine.event.Reason;
 import dev.vitrine.engine.event.ReasonText;
+import dev.vitrine.engine.event.StoredName;
 import dev.vitrine.engine.security.Acl;
 import dev.vitrine.engine.security.Scram;
 import dev.vitrine.engine.security.ScramKeys;
@@ -427,7 +428,7 @@ public sealed interface MetadataRecord {
 
     /// The type of the record, as in the JSON field `type`.
     default String type() {
-        return getClass().getSimpleName();
+        return StoredName.of(getClass());
     }
 
     default byte[] encode() {

@@ -16,6 +16,7 @@ import com.fasterxml.jackson.databind.ser.std.StdSerializer;
 
 import dev.vitrine.engine.event.Reason;
 import dev.vitrine.engine.event.ReasonMigration;
+import dev.vitrine.engine.event.StoredName;
 
 import java.io.IOException;
 
@@ -39,7 +40,7 @@ public final class ReasonJson {
         module.addDeserializer(Reason.class, new Reader());
         module.addSerializer(Reason.None.class, new NoneWriter());
         for (Class<?> kind : Reason.class.getPermittedSubclasses()) {
-            module.registerSubtypes(new NamedType(kind, kind.getSimpleName()));
+            module.registerSubtypes(new NamedType(kind, StoredName.of(kind)));
         }
         return module;
     }

@@ -2,6 +2,7 @@ package dev.vitrine.ui.course;
 
 import dev.vitrine.cluster.live.CapturedBytes;
 import dev.vitrine.cluster.recording.Recording;
+import dev.vitrine.engine.event.StoredName;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Challenge;
 import dev.vitrine.lesson.Diagnosis;
@@ -128,9 +129,7 @@ public final class CardRecorder implements Audience {
                             played.recording()
                                     .copyOf(
                                             event ->
-                                                    !UNSEEN.matcher(
-                                                                    event.getClass()
-                                                                            .getSimpleName())
+                                                    !UNSEEN.matcher(StoredName.of(event.getClass()))
                                                             .matches(),
                                             bytes ->
                                                     bytes instanceof CapturedBytes.Batches some

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.vitrine.engine.event.Event;
+import dev.vitrine.engine.event.StoredName;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,7 +27,7 @@ class EventJsonTest {
         for (int i = 0; i < 50; i++) {
             Event event = RandomEvents.of(kind, random);
             String line = new String(EventJson.write(event), StandardCharsets.UTF_8);
-            assertThat(line).startsWith("{\"type\":\"" + kind.getSimpleName() + "\",");
+            assertThat(line).startsWith("{\"type\":\"" + StoredName.of(kind) + "\",");
             assertThat(line).doesNotContain("\n");
             assertThat(EventJson.read(line)).isEqualTo(event);
         }

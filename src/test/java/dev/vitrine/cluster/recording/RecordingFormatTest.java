@@ -9,6 +9,8 @@ import dev.vitrine.cluster.live.CapturedBytes;
 import dev.vitrine.cluster.workload.ledger.LedgerEntry;
 import dev.vitrine.engine.event.Event;
 import dev.vitrine.engine.event.Reason;
+import dev.vitrine.engine.event.StoredAs;
+import dev.vitrine.engine.event.StoredName;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 
 import org.jspecify.annotations.Nullable;
@@ -53,6 +55,7 @@ class RecordingFormatTest {
                 .as(
                         """
                         The lines of recordings are not those of %s.
+                        If you renamed a class, give it @StoredAs("ItsOldName"), and change nothing else. Otherwise:
                         1. Raise RecordingFile.VERSION.
                         2. In EventMigration, give older events the new fields. Otherwise these are null, 0 or false.
                         3. Copy %s over it.\
@@ -89,7 +92,25 @@ class RecordingFormatTest {
     }
 
     private static String name(Type type) {
-        return type.getTypeName().replaceAll("[a-z.]+\\.|\\w+\\$", "");
+        return type instanceof ParameterizedType generic
+                ? Stream.of(generic.getActualTypeArguments())
+                        .map(RecordingFormatTest::name)
+                        .collect(Collectors.joining(", ", name(generic.getRawType()) + "<", ">"))
+                : StoredName.of((Class<?>) type);
+    }
+
+    sealed interface Line {}
+
+    @StoredAs("Former")
+    record Renamed(int node) implements Line {}
+
+    @Test
+    void aRenamedClassKeepsItsStoredName() {
+        JsonLines<Line> lines = new JsonLines<>(Line.class, Line.class, "line");
+        String stored = "{\"type\":\"Former\",\"node\":1}";
+        assertThat(lines.write(new Renamed(1))).asString(StandardCharsets.UTF_8).isEqualTo(stored);
+        assertThat(lines.read(stored)).isEqualTo(new Renamed(1));
+        assertThat(name(Renamed.class)).isEqualTo("Former");
     }
 
     @Test
