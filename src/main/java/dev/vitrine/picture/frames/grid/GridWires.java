@@ -223,33 +223,14 @@ public final class GridWires implements Routes {
                 marks.cut(turn.x(), turn.y());
                 continue;
             }
-            placer.taken().reserve(Box.around(start.x(), turn.y(), turn.x(), turn.y(), 0.5));
-            placer.addLast(() -> {
-                Point free = pastWords(placer.taken(), turn, cells);
-                path(drawing, List.of(start, free), tint, dash);
-                towards(
-                        drawing,
-                        placer.taken(),
-                        free,
-                        cells.y() > turn.y() ? cells.y() : cells.bottom(),
-                        tint);
-            });
+            path(drawing, List.of(start, turn), tint, dash);
+            ReplicaView log = row.partition().log(wire.node());
+            Box goal = log == null || log.logEndOffset() == 0 ? cells : last(row, wire.node(), 0);
+            placer.addLast(() ->
+                    new WireEnd(placer.taken(), turn, goal, cells)
+                            .parts()
+                            .forEach(part -> path(drawing, part, tint, dash)));
         }
-    }
-
-    /// The nearest point of the lane from which a wire reaches the cells, and does not end in a
-    /// flag or a word.
-    private static Point pastWords(TakenPlaces taken, Point turn, Box cells) {
-        for (double apart = 0; apart < cells.width() && cells.y() > turn.y(); apart += 2 * INSET) {
-            for (double x : List.of(turn.x() + apart, turn.x() - apart)) {
-                if (cells.x() < x
-                        && x < cells.right()
-                        && taken.hasOnlyLines(new Box(x - 1, turn.y() + 2 * INSET, 2, 3 * INSET))) {
-                    return new Point(x, turn.y());
-                }
-            }
-        }
-        return turn;
     }
 
     /// The wire of each group starts at the broker from which its member fetches.

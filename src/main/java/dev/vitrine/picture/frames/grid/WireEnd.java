@@ -1,0 +1,70 @@
+package dev.vitrine.picture.frames.grid;
+
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.Route.Point;
+import dev.vitrine.picture.shapes.TakenPlaces;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/// The way of a producer's wire from its lane to the end of a log. It goes around flags and words,
+/// and never to an older record: a producer only appends.
+///
+/// @param turn the point of the lane at the last record
+/// @param goal the last record, or the frame of an empty log
+/// @param cells the room of the whole log
+record WireEnd(TakenPlaces taken, Point turn, Box goal, Box cells) {
+    private static final double STEP = 3;
+
+    /// Keeps the wire apart from a pole or a frame at the last record.
+    private static final double AIR = 6;
+
+    /// One line, or two if it must pass behind words.
+    List<List<Point>> parts() {
+        if (goal.y() < turn.y()) {
+            return behindWords(goal.bottom(), turn.y());
+        }
+        for (double x = turn.x(); x <= goal.right() - STEP; x += STEP) {
+            if (isOpen(x)) {
+                return List.of(
+                        Stream.of(turn, new Point(x, turn.y()), new Point(x, goal.y()))
+                                .distinct()
+                                .toList());
+            }
+        }
+        double side = goal.right() + AIR;
+        // Words after the last record leave room above them.
+        for (double y : List.of(goal.centreY(), goal.y() + STEP)) {
+            for (double x = side; x <= cells.right() + AIR; x += STEP) {
+                if (isOpen(x) && taken.hasOnlyLines(Box.around(side, y, x, y, 1))) {
+                    return List.of(
+                            List.of(
+                                    turn,
+                                    new Point(x, turn.y()),
+                                    new Point(x, y),
+                                    new Point(goal.right(), y)));
+                }
+            }
+        }
+        return behindWords(turn.y(), goal.y());
+    }
+
+    /// Whether the line of words above the cells has a gap there.
+    private boolean isOpen(double x) {
+        return taken.hasOnlyLines(Box.around(x, turn.y() + AIR, x, goal.y() - AIR, 1));
+    }
+
+    private List<List<Point>> behindWords(double top, double bottom) {
+        List<Box> texts = taken.textsIn(Box.around(turn.x(), top + 1, turn.x(), bottom - 1, 1));
+        Box words = Box.union(texts);
+        return texts.isEmpty()
+                ? List.of(down(top, bottom))
+                : List.of(
+                        down(top, Math.max(top, words.y())),
+                        down(Math.min(bottom, words.bottom()), bottom));
+    }
+
+    private List<Point> down(double top, double bottom) {
+        return List.of(new Point(turn.x(), top), new Point(turn.x(), bottom));
+    }
+}
