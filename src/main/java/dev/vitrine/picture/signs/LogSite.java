@@ -9,9 +9,11 @@ import dev.vitrine.picture.logs.OffsetWindow;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.TakenPlaces;
 import dev.vitrine.picture.shapes.Tint;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,7 +24,13 @@ import java.util.stream.Stream;
 /// @param names beside the name of the replica, the best first
 /// @param lines above and below the cells, the best first
 /// @param groups the line of each group that has one
-public record LogSite(LogDrawing log, List<Box> names, List<Box> lines, Map<String, Box> groups) {
+/// @param ticks their places, which are known when the placer serves the notes
+public record LogSite(
+        LogDrawing log,
+        List<Box> names,
+        List<Box> lines,
+        Map<String, Box> groups,
+        TakenPlaces ticks) {
     private static final double GAP = 8;
     private static final double FRAME = 2.5;
 
@@ -157,7 +165,27 @@ public record LogSite(LogDrawing log, List<Box> names, List<Box> lines, Map<Stri
                 && offsets.to() >= log.row().end()) {
             places.addAll(after());
         }
-        placer.add(note, places, cells);
+        placer.add(
+                note.isNamed(),
+                () ->
+                        placer.add(
+                                note,
+                                note.look() == Note.Look.FRAME ? ticksLast(places, cells) : places,
+                                cells));
+    }
+
+    /// Framed records keep their ticks if the words have room in another line.
+    private List<Place> ticksLast(List<Place> places, Box cells) {
+        return places.stream()
+                .sorted(
+                        Comparator.comparing(place ->
+                                !ticks.isFree(
+                                        new Box(
+                                                cells.x(),
+                                                place.line().y(),
+                                                cells.width(),
+                                                place.line().height()))))
+                .toList();
     }
 
     private void truncated(Placer placer, Note note, Range offsets) {

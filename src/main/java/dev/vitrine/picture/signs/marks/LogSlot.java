@@ -80,7 +80,7 @@ public final class LogSlot {
         plain.stream()
                 .limit(heights.count())
                 .forEach(group -> own.put(group.name(), below(own.size())));
-        this.site = new LogSite(log, title, all(!groups.isEmpty()), own);
+        this.site = new LogSite(log, title, all(!groups.isEmpty()), own, wanted);
     }
 
     LogLines heights() {
