@@ -133,15 +133,16 @@ public final class Pins {
         if (thing.role == DrawnElement.Role.RECORD) {
             return callout.drawAtRecords(thing.box, text, Ink.ACCENT);
         }
+        Callout own = new Callout(callout.drawing(), callout.taken().forOneSign(), callout.area());
         if (thing.role == DrawnElement.Role.CLIENT) {
             // On the card of another client, the word would seem to be about that one.
             stage.elements().stream()
                     .filter(each -> each.role() == thing.role && !each.bounds().equals(thing.box))
-                    .forEach(each -> callout.taken().reserve(each.bounds()));
+                    .forEach(each -> own.taken().reserve(each.bounds()));
         }
         boolean isLog = thing.role == DrawnElement.Role.REPLICA;
         return written(text, thing.box, stage)
-                .orElseGet(() -> callout.draw(thing.box, isLog, text, Ink.ACCENT));
+                .orElseGet(() -> own.draw(thing.box, isLog, text, Ink.ACCENT));
     }
 
     /// Where a thing has the word already.

@@ -53,6 +53,11 @@ public final class TakenPlaces {
         return new TakenPlaces(this, new DrawingBuilder[] {moving});
     }
 
+    /// The same places, for one sign. What is reserved there stays free here.
+    public TakenPlaces forOneSign() {
+        return new TakenPlaces(this, new DrawingBuilder[0]);
+    }
+
     /// Keeps words away from a place where nothing is drawn.
     public void reserve(Box box) {
         add(new Taken(Long.MAX_VALUE, box, null));

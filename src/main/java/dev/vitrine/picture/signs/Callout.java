@@ -29,6 +29,9 @@ public record Callout(DrawingBuilder drawing, TakenPlaces taken, Box area) {
     /// How many covered square pixels are as bad as one pixel of distance.
     private static final double DISTANCE_COST = 0.2;
 
+    /// How many covered square pixels are as bad as a pill along the whole edge of its card.
+    private static final double ON_EDGE_COST = 8;
+
     private static final double EDGE = 6;
 
     /// From this distance on, a pill does not seem to belong to a thing.
@@ -99,7 +102,7 @@ public record Callout(DrawingBuilder drawing, TakenPlaces taken, Box area) {
         if (mayLieInside && thing.height() < 3 * HEIGHT) {
             for (double x = thing.x() + EDGE; x + width + EDGE <= thing.right(); x += STEP) {
                 Box place = new Box(x, thing.centreY() - HEIGHT / 2, width, HEIGHT);
-                if (taken.isFree(place.inset(-STEP))) {
+                if (taken.in(place.inset(-STEP)).isEmpty()) {
                     return place;
                 }
             }
@@ -122,6 +125,7 @@ public record Callout(DrawingBuilder drawing, TakenPlaces taken, Box area) {
                                     + (taken.hasNoText(place.inset(-TakenPlaces.APART))
                                             ? 0
                                             : place.area())
+                                    + (mayLieInside && hidesEdge(place, thing) ? ON_EDGE_COST : 0)
                                     + DISTANCE_COST * (gap + (dx == 0 ? 0 : EDGE));
                     if (area.contains(place) && cost < least) {
                         best = place;
@@ -131,6 +135,10 @@ public record Callout(DrawingBuilder drawing, TakenPlaces taken, Box area) {
             }
         }
         return best;
+    }
+
+    private static boolean hidesEdge(Box pill, Box card) {
+        return pill.width() > card.width() && card.inset(1 - EDGE).overlaps(pill);
     }
 
     /// Writes a hint into a free corner that is near none of the things, if there is one.
