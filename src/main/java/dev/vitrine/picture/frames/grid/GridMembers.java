@@ -122,16 +122,10 @@ record GridMembers(StageScene scene, Highlight highlight, ClientSummary summary)
         return all;
     }
 
-    /// What it got. A lesson says that of the consumers that its step is about. A bare number would
-    /// read as a lag.
+    /// What it got. A bare number would read as a lag.
     private List<Note> received(StageClient client, @Nullable ClientState state) {
         Subject subject = new Subject.OfClient(client.name());
-        if (scene.isFocused()
-                && !scene.names(subject)
-                && !scene.names(new Subject.OfGroup(client.groupName()))
-                && !scene.outlook().comparesGroups()) {
-            return List.of();
-        }
+
         // The number could be the answer.
         if (scene.options().answers().isOpen() || state == ClientState.IDLE) {
             return List.of();

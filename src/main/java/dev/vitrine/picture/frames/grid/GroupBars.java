@@ -21,6 +21,8 @@ import dev.vitrine.picture.shapes.Tint;
 import dev.vitrine.picture.signs.Note;
 import dev.vitrine.picture.signs.Place;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -78,12 +80,13 @@ final class GroupBars {
     }
 
     /// @param inner the width of a member's card, without its padding
-    void add(GridGroup readers, GridRow row, Box inner, Tint on) {
+    /// @return the place of a bar that has a line of words below it; null for any other
+    @Nullable Box add(GridGroup readers, GridRow row, Box inner, Tint on) {
         GroupView group = scene.snapshot().group(readers.name());
         TopicPartition id = row.partition().id();
         Lag lag = lags.getOrDefault(readers.name(), Map.of()).get(id);
         if (group == null || lag == null) {
-            return;
+            return null;
         }
         GroupBar bar =
                 GroupBar.of(
@@ -94,7 +97,7 @@ final class GroupBars {
                                 row.isLarge() || scene.options().isLesson())
                         .withSpan(span(id.topic()));
         if (!isShown(bar, id)) {
-            return;
+            return null;
         }
         Box line = row.lastLine(inner);
         Ink hue = Ink.hue(scene.hue(id));
@@ -112,7 +115,7 @@ final class GroupBars {
                             draw(bar, edge, hue, readers.ink());
                         }
                     });
-            return;
+            return null;
         }
         boolean isStacked = row.height() >= STACKED_FROM;
         Box box =
@@ -136,6 +139,7 @@ final class GroupBars {
         if (isStacked && !scene.options().isLesson()) {
             words(bar, group, id, line, on);
         }
+        return isStacked ? box : null;
     }
 
     /// A lesson has bars where it is about amounts, or where records pile up.

@@ -3,6 +3,7 @@ package dev.vitrine.picture.frames.grid;
 import static dev.vitrine.picture.shapes.NumberFormats.grouped;
 import static dev.vitrine.support.text.Texts.say;
 
+import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.model.projection.snapshot.Snapshot;
@@ -208,6 +209,7 @@ final class GroupColumns {
             drawing.add(
                     new Shape.Plate(card, RADIUS, on, Tint.of(Ink.WARNING), 1, Shape.Dash.DASHED));
         }
+        double headEnd = card.bottom();
         for (GridRow row : rows) {
             Assignment own = Objects.requireNonNull(assignment(group, row));
             // A crashed member keeps its rows until its session ends.
@@ -230,7 +232,13 @@ final class GroupColumns {
             own.notes().stream()
                     .filter(note -> note.look() != Note.Look.FILLED_PILL)
                     .forEach(note -> placer.add(note, inRow));
-            bars.add(group, row, inner, on);
+            Box bar = bars.add(group, row, inner, on);
+            if (bar != null && rows.size() > 1) {
+                headEnd = Math.min(headEnd, bar.y());
+            }
+            if (owner != null && bar == null && own.notes().isEmpty()) {
+                nameRow(row, inner);
+            }
             own.notes().stream()
                     .filter(note -> note.look() == Note.Look.FILLED_PILL)
                     .forEach(note -> placer.add(note, inRow));
@@ -254,15 +262,35 @@ final class GroupColumns {
                                     first.height() >= 5 * LINE)
                             : line,
                     card,
-                    free);
+                    free,
+                    headEnd);
         }
+    }
+
+    /// A calm row of a lesson has no bar and no lag. Its name says why the card is so tall.
+    private void nameRow(GridRow row, Box inner) {
+        if (!scene.options().isLesson()
+                || !row.isLarge()
+                || !scene.options().explains(Term.PARTITION)) {
+            return;
+        }
+        TopicPartition id = row.partition().id();
+        String name = id.toString();
+        Box line = row.lastLine(inner);
+        placer.addLast(() -> {
+            if (drawing.width(name, TextStyle.STRONG) <= line.width()
+                    && placer.taken().in(line).isEmpty()) {
+                write(line, name, TextStyle.STRONG, Ink.hueText(scene.hue(id)), CARD);
+            }
+        });
     }
 
     /// A part of the card stands where it has room. Otherwise its note does.
     ///
     /// @param title the line of the name
     /// @param free the lines below it
-    private void details(Member member, Box title, Box card, List<Place> free) {
+    /// @param headEnd below it, what the member has read would seem to be about the bar of one row
+    private void details(Member member, Box title, Box card, List<Place> free, double headEnd) {
         Map<String, CardPart> parts = new HashMap<>();
         member.parts()
                 .apply(card.width() + PADDING)
@@ -270,6 +298,11 @@ final class GroupColumns {
         for (Note note : member.notes()) {
             CardPart part = parts.get(note.id());
             List<Place> places = new ArrayList<>(free);
+            if (note.meaning().sign() == Sign.NOTE
+                    && note.look() == Note.Look.QUIET
+                    && !note.isNamed()) {
+                places.removeIf(place -> place.line().y() > headEnd);
+            }
             places.add(
                     note.meaning().sign() == Sign.STATE ? 0 : places.size(),
                     Place.rightIn(title, CARD));
