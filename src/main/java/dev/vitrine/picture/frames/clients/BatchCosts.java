@@ -42,7 +42,7 @@ record BatchCosts(NoteOnCard note, Ink ink, double rate) {
             lines.addAll(note.words(requests(costs), TextStyle.TITLE, Ink.TEXT));
             if (costs.waitMs() >= SECOND_MS) {
                 long rounded = Math.round((double) costs.waitMs() / SECOND_MS) * SECOND_MS;
-                String waited = say("pending for about %s", Durations.of(rounded));
+                String waited = say("a record was pending about %s", Durations.of(rounded));
                 lines.addAll(note.words(waited, TextStyle.TITLE, Ink.TEXT));
             }
         }

@@ -91,7 +91,7 @@ record StartNote(NoteOnCard note, StageClient consumer) {
         }
         if (hasSent(RequestApi.LIST_OFFSETS)) {
             return group.lags().size() > 1
-                    ? say("where nothing was committed yet, %s", say(place))
+                    ? say("where it found no offset at first, %s", say(place))
                     : say("at its start nothing was committed, so %s", say(place));
         }
         return hasSent(RequestApi.FETCH) ? say("not used: it went on at its committed offset") : "";
