@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vitrine.Sweep;
 import dev.vitrine.model.projection.snapshot.Snapshot.TopicView;
 import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.run.action.ActionLog;
 import dev.vitrine.ui.model.Forms;
 
 import javafx.scene.control.Label;
@@ -39,6 +40,21 @@ class UndoJourneyTest {
 
             open.robot.press(KeyCode.SHORTCUT).type(KeyCode.Z).release(KeyCode.SHORTCUT);
             Await.until("it is 2", () -> "2".equals(configs(open).get("min.insync.replicas")));
+        }
+    }
+
+    @Test
+    void aClickAndItsUndoAreOneRequestEach() {
+        try (OpenWindow open = OpenWindow.ofThreeBrokers()) {
+            ActionLog log = open.session().run().executor().actionLog();
+
+            open.offer("broker-1", "network", "cut-from-brokers");
+            open.click("#undo");
+
+            Await.until("two cuts and their ends", () -> log.newest().size() == 4);
+            assertThat(log.newest())
+                    .extracting(ActionLog.Done::follows)
+                    .containsExactly(false, true, false, true);
         }
     }
 

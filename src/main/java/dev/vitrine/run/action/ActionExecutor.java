@@ -254,7 +254,9 @@ public final class ActionExecutor {
         long atMs = cluster.clock().nowMs();
         BothSides both = sides;
         CompletableFuture<Void> effect = both == null ? begin(action) : both.begin(action);
-        actionLog.add(new ActionLog.Done(atMs, action, scripted, follows));
+        actionLog.add(
+                new ActionLog.Done(atMs, action, scripted, follows || UserRequest.hasBegun()));
+        UserRequest.onLogged(action);
         return effect;
     }
 

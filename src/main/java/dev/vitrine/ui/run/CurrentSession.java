@@ -7,6 +7,7 @@ import dev.vitrine.cluster.workload.ReceivedRecord;
 import dev.vitrine.model.fault.Fault;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.run.RunData;
+import dev.vitrine.run.action.UserRequest;
 import dev.vitrine.ui.common.Commands;
 import dev.vitrine.ui.common.Notifications;
 import dev.vitrine.ui.model.Futures;
@@ -58,7 +59,11 @@ public final class CurrentSession {
 
     /// Runs a command, and shows why if that fails or is not possible now.
     public void command(Consumer<Session> action) {
-        whenReady(now -> commands.run(() -> action.accept(now)));
+        whenReady(now -> commands.run(() -> request(action, now)));
+    }
+
+    private static void request(Consumer<Session> command, Session on) {
+        UserRequest.run(() -> command.accept(on));
     }
 
     /// Passes on the session at once if it accepts commands now. Otherwise shows the reason.
@@ -119,7 +124,7 @@ public final class CurrentSession {
             return CompletableFuture.failedFuture(new CompletionException(rejection(), null));
         }
         return commands.ask(() -> {
-            action.accept(now);
+            request(action, now);
             return now;
         });
     }
@@ -149,7 +154,7 @@ public final class CurrentSession {
         } else if (on == session) {
             commands.ask(
                     () -> {
-                        back.accept(on);
+                        request(back, on);
                         return step.text();
                     },
                     text -> notifications.info(say("Undone: %s.", text)));

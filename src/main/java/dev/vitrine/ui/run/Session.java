@@ -340,6 +340,15 @@ public final class Session implements AutoCloseable {
         perform(Action.of(fault));
     }
 
+    /// Begins all faults before it waits for any.
+    public void applyTogether(List<Fault> faults) {
+        CompletableFuture.allOf(
+                        faults.stream()
+                                .map(fault -> run.executor().execute(Action.of(fault), false))
+                                .toArray(CompletableFuture[]::new))
+                .join();
+    }
+
     public void create(Forms.Topic topic) {
         perform(new Action.CreateTopic(topic.plan()));
     }
