@@ -34,6 +34,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -265,6 +267,32 @@ final class ArchitectureTest {
     @Test
     void theSceneIsImmutable() {
         check(fields().that().areDeclaredIn(StageScene.class).should().beFinal());
+    }
+
+    @Test
+    void noSwitchOverActionsHasADefault() throws IOException {
+        try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
+            for (Path file : files.filter(each -> each.toString().endsWith(".java")).toList()) {
+                String source = Files.readString(file);
+                if (source.contains("switch (")
+                        && (source.contains("Action.") || file.endsWith("Action.java"))) {
+                    assertThat(ActionSwitches.unchecked(source))
+                            .as(
+                                    "%s would ignore a new action; ask the action, or list the"
+                                            + " kinds",
+                                    file)
+                            .isEmpty();
+                }
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"default", "case null, default", "case Action _"})
+    void aDefaultAmongActionsIsFound(String label) throws IOException {
+        String source = "class A { int a = switch (b) { case Action.Time _ -> 1; %s -> 2; }; }";
+
+        assertThat(ActionSwitches.unchecked(source.formatted(label))).hasSize(1);
     }
 
     @Test

@@ -1,5 +1,7 @@
 package dev.vitrine.lesson;
 
+import static dev.vitrine.support.text.Texts.say;
+
 import dev.vitrine.cluster.tools.LessonOptions;
 import dev.vitrine.cluster.tools.ToolCommand;
 import dev.vitrine.cluster.workload.Acknowledgement;
@@ -21,17 +23,42 @@ import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.model.fault.Fault;
 import dev.vitrine.model.fault.FaultSyntaxException;
 import dev.vitrine.model.fault.TimeCommand;
+import dev.vitrine.model.projection.snapshot.Snapshot;
+import dev.vitrine.model.projection.snapshot.Subject;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// An action on a cluster or its clients. It comes from a step of a lesson, a button or a line that
 /// `serve` reads. An `ActionExecutor` runs it.
+///
+/// Each record says here what it acts on, what people read about it, and what it does to a client.
+/// `ActionSchema` has its form in a file, and `src/docs/CHANGING.md` the steps that add one.
 public sealed interface Action {
     /// The action as a line of text. `serve` prints it, so it stays as released.
     String text();
+
+    /// What it acts on, the main thing first. It is the cluster if nothing narrower is known.
+    List<Subject> subjects();
+
+    /// What a saved step says before it does this.
+    ///
+    /// @param then tells brokers from controllers
+    String sentence(Snapshot then);
+
+    /// The words on its button in the student's turn.
+    default String button(ShownNames names) {
+        return Character.toUpperCase(text().charAt(0)) + text().substring(1);
+    }
+
+    /// Its few words on a time line.
+    default String mark(ShownNames names) {
+        return text();
+    }
 
     static Action of(Fault fault) {
         return new Break(FaultTemplate.of(fault));
@@ -59,32 +86,68 @@ public sealed interface Action {
         return switch (this) {
             case Administrative _, AddBroker _, Command _ -> true;
             case Break(FaultTemplate fault) -> fault.fault() instanceof Fault.Stop;
-            case Unawaited _,
-                    StartProducer _,
-                    StartConsumer _,
-                    StopClient _,
-                    CrashClient _,
-                    PauseClient _,
-                    ResumeClient _,
-                    Send _,
-                    DeleteKey _,
-                    Acknowledge _,
-                    Transact _,
-                    OfProgram _,
-                    OfTable _,
-                    Settle _,
-                    Time _ ->
-                    false;
+            case Unawaited _, OfClient _, OfProgram _, OfTable _, Settle _, Time _ -> false;
         };
     }
 
     /// The name of the client that it starts; empty for none.
     default String startedClient() {
-        return switch (this) {
-            case StartProducer(var plan) -> plan.name();
-            case StartConsumer(var plan) -> plan.name();
-            default -> "";
-        };
+        return this instanceof StartClient start ? start.client() : "";
+    }
+
+    /// The name of the client that it ends; empty for none.
+    default String endedClient() {
+        return this instanceof OfClient it && it.effect().endsClient() ? it.client() : "";
+    }
+
+    private static List<Subject> onCluster() {
+        return List.of(new Subject.OfCluster());
+    }
+
+    private static List<Subject> onTopic(String topic) {
+        return List.of(new Subject.OfTopic(topic));
+    }
+
+    private static List<Subject> onPartition(TopicPartition id) {
+        return List.of(new Subject.OfPartition(id.topic(), id.partition()));
+    }
+
+    /// An action on one of Vitrine's clients.
+    sealed interface OfClient extends Action {
+        String client();
+
+        ClientEffect effect();
+
+        @Override
+        default List<Subject> subjects() {
+            return List.of(new Subject.OfClient(client()));
+        }
+    }
+
+    sealed interface StartClient extends OfClient {
+        @Override
+        default ClientEffect effect() {
+            return ClientEffect.STARTS;
+        }
+
+        @Override
+        default String button(ShownNames names) {
+            return say("Start %s", names.of(client()));
+        }
+
+        @Override
+        default String mark(ShownNames names) {
+            return say("%s starts", names.of(client()));
+        }
+    }
+
+    /// An action on a client that runs. Its button is on the client's card, so it needs no name.
+    sealed interface OfRunningClient extends OfClient {
+        @Override
+        String button(ShownNames names);
+
+        /// A sentence on how this happens in a real program.
+        String inProgram();
     }
 
     /// A request that an administrator sends to the cluster.
@@ -97,12 +160,34 @@ public sealed interface Action {
         public String text() {
             return "ask to " + request.text() + ", and do not wait";
         }
+
+        @Override
+        public List<Subject> subjects() {
+            return request.subjects();
+        }
+
+        @Override
+        public String sentence(Snapshot then) {
+            return request.sentence(then);
+        }
     }
 
     record CreateTopic(Lesson.TopicPlan topic) implements Administrative {
         @Override
         public String text() {
             return "create topic " + topic.name();
+        }
+
+        @Override
+        public List<Subject> subjects() {
+            return onTopic(topic.name());
+        }
+
+        @Override
+        public String sentence(Snapshot then) {
+            return say(
+                    "We create the topic %s with %s {partition|partitions}.",
+                    topic.name(), topic.partitions());
         }
     }
 
@@ -115,6 +200,21 @@ public sealed interface Action {
         public String text() {
             return "give " + topic + " " + partitions + " partitions";
         }
+
+        @Override
+        public List<Subject> subjects() {
+            return onTopic(topic);
+        }
+
+        @Override
+        public String sentence(Snapshot then) {
+            return say("The topic %s grows to %s partitions.", topic, partitions);
+        }
+
+        @Override
+        public String button(ShownNames names) {
+            return say("Give %s %s partitions", topic, partitions);
+        }
     }
 
     record DeleteTopic(String topic) implements Administrative {
@@ -122,9 +222,19 @@ public sealed interface Action {
         public String text() {
             return "delete topic " + topic;
         }
+
+        @Override
+        public List<Subject> subjects() {
+            return onTopic(topic);
+        }
+
+        @Override
+        public String sentence(Snapshot then) {
+            return say("We delete the topic %s.", topic);
+        }
     }
 
-    record StartProducer(ProducerPlan plan) implements Action {
+    record StartProducer(ProducerPlan plan) implements StartClient {
         @Override
         public String text() {
             return "start producer "
@@ -134,9 +244,25 @@ public sealed interface Action {
                     + ", acks="
                     + plan.acks();
         }
+
+        @Override
+        public String client() {
+            return plan.name();
+        }
+
+        @Override
+        public List<Subject> subjects() {
+            return List.of(new Subject.OfClient(client()), new Subject.OfTopic(plan.topic()));
+        }
+
+        @Override
+        public String sentence(Snapshot then) {
+            return say(
+                    "%s starts to write to %s, with acks=%s.", client(), plan.topic(), plan.acks());
+        }
     }
 
-    record StartConsumer(ConsumerPlan plan) implements Action {
+    record StartConsumer(ConsumerPlan plan) implements StartClient {
         @Override
         public String text() {
             String group = plan.group().isEmpty() ? "" : " in group " + plan.group();
@@ -146,37 +272,155 @@ public sealed interface Action {
                     + String.join(", ", plan.topics())
                     + group;
         }
+
+        @Override
+        public String client() {
+            return plan.name();
+        }
+
+        @Override
+        public List<Subject> subjects() {
+            List<Subject> all = new ArrayList<>(List.of(new Subject.OfClient(client())));
+            if (!plan.group().isEmpty()) {
+                all.add(new Subject.OfGroup(plan.group()));
+            }
+            Stream.concat(
+                            plan.topics().stream(),
+                            Stream.of(plan.output().topic(), plan.failures().deadLetterTopic()))
+                    .filter(topic -> !topic.isEmpty())
+                    .forEach(topic -> all.add(new Subject.OfTopic(topic)));
+            return List.copyOf(all);
+        }
+
+        @Override
+        public String sentence(Snapshot then) {
+            return plan.group().isEmpty()
+                    ? say("%s starts to read %s.", client(), String.join(", ", plan.topics()))
+                    : say("%s starts in the group %s.", client(), plan.group());
+        }
     }
 
-    record StopClient(String client) implements Action {
+    record StopClient(String client) implements OfRunningClient {
         @Override
         public String text() {
             return "stop " + client;
+        }
+
+        @Override
+        public ClientEffect effect() {
+            return ClientEffect.STOPS;
+        }
+
+        @Override
+        public String sentence(Snapshot then) {
+            return say("We stop %s.", client);
+        }
+
+        @Override
+        public String button(ShownNames names) {
+            return say("Close");
+        }
+
+        @Override
+        public String mark(ShownNames names) {
+            return say("%s stops", names.of(client));
+        }
+
+        @Override
+        public String inProgram() {
+            return say("A program closes its client. Ctrl+C stops a tool.");
         }
     }
 
     /// Ends a client as if its process had been killed. A consumer commits nothing more and does
     /// not leave its group. A producer leaves its transaction open.
-    record CrashClient(String client) implements Action {
+    record CrashClient(String client) implements OfRunningClient {
         @Override
         public String text() {
             return "crash " + client;
+        }
+
+        @Override
+        public ClientEffect effect() {
+            return ClientEffect.CRASHES;
+        }
+
+        @Override
+        public String sentence(Snapshot then) {
+            return say("%s crashes.", client);
+        }
+
+        @Override
+        public String button(ShownNames names) {
+            return say("Pull the plug");
+        }
+
+        @Override
+        public String mark(ShownNames names) {
+            return say("%s crashes", names.of(client));
+        }
+
+        @Override
+        public String inProgram() {
+            return say("The process of the program is killed.");
         }
     }
 
     /// Pauses a client. A consumer stops fetching but stays in its group; a producer sends only
     /// when a step says so.
-    record PauseClient(String client) implements Action {
+    record PauseClient(String client) implements OfRunningClient {
         @Override
         public String text() {
             return "pause " + client;
         }
+
+        @Override
+        public ClientEffect effect() {
+            return ClientEffect.PAUSES;
+        }
+
+        @Override
+        public String sentence(Snapshot then) {
+            return say("We pause %s.", client);
+        }
+
+        @Override
+        public String button(ShownNames names) {
+            return say("Pause");
+        }
+
+        @Override
+        public String inProgram() {
+            return say(
+                    "A consumer calls pause() or resume(). A producer stops or goes on sending.");
+        }
     }
 
-    record ResumeClient(String client) implements Action {
+    record ResumeClient(String client) implements OfRunningClient {
         @Override
         public String text() {
             return "resume " + client;
+        }
+
+        @Override
+        public ClientEffect effect() {
+            return ClientEffect.RESUMES;
+        }
+
+        @Override
+        public String sentence(Snapshot then) {
+            return say("%s goes on.", client);
+        }
+
+        @Override
+        public String button(ShownNames names) {
+            return say("Continue");
+        }
+
+        @Override
+        public String inProgram() {
+            return say(
+                    "A consumer calls pause() or resume(). A producer stops or goes on sending.");
         }
     }
 
@@ -194,7 +438,7 @@ public sealed interface Action {
             String value,
             @Nullable UtcTime timestamp,
             String topic)
-            implements Action {
+            implements OfRunningClient {
         public Send(String producer, int records, int partition, String key, String value) {
             this(producer, records, partition, key, value, null, "");
         }
@@ -224,13 +468,78 @@ public sealed interface Action {
                     + (topic.isEmpty() ? "" : " to " + topic)
                     + (partition == LessonProducer.AS_PLANNED ? "" : " to partition " + partition);
         }
+
+        @Override
+        public String client() {
+            return producer;
+        }
+
+        @Override
+        public ClientEffect effect() {
+            return ClientEffect.NONE;
+        }
+
+        @Override
+        public List<Subject> subjects() {
+            Subject sender = new Subject.OfClient(producer);
+            return topic.isEmpty() ? List.of(sender) : List.of(sender, new Subject.OfTopic(topic));
+        }
+
+        @Override
+        public String sentence(Snapshot then) {
+            return say("%s sends %s {record|records}.", producer, records);
+        }
+
+        @Override
+        public String button(ShownNames names) {
+            return key.isEmpty() ? say("Send") : say("Send for %s", key);
+        }
+
+        @Override
+        public String mark(ShownNames names) {
+            return say("%s sends %s", names.of(producer), records);
+        }
+
+        @Override
+        public String inProgram() {
+            return say(
+                    "A program calls send(). kafka-console-producer sends each line that you"
+                            + " type.");
+        }
     }
 
     /// Sends a tombstone: a record with a key and no value, which deletes the key.
-    record DeleteKey(String producer, String key) implements Action {
+    record DeleteKey(String producer, String key) implements OfRunningClient {
         @Override
         public String text() {
             return producer + " deletes " + key;
+        }
+
+        @Override
+        public String client() {
+            return producer;
+        }
+
+        @Override
+        public ClientEffect effect() {
+            return ClientEffect.NONE;
+        }
+
+        @Override
+        public String sentence(Snapshot then) {
+            return say("%s deletes the key %s.", producer, key);
+        }
+
+        @Override
+        public String button(ShownNames names) {
+            return say("Delete %s", key);
+        }
+
+        @Override
+        public String inProgram() {
+            return say(
+                    "A program calls send(). kafka-console-producer sends each line that you"
+                            + " type.");
         }
     }
 
@@ -243,13 +552,61 @@ public sealed interface Action {
                     + record.topic()
                     + (partition == LessonProducer.AS_PLANNED ? "" : "-" + partition);
         }
+
+        @Override
+        public List<Subject> subjects() {
+            return onTopic(record.topic());
+        }
+
+        @Override
+        public String sentence(Snapshot then) {
+            return say("We send a record to %s.", record.topic());
+        }
+
+        @Override
+        public String button(ShownNames names) {
+            return say("Send a record to %s", record.topic());
+        }
     }
 
     /// Lets a member of a share group acknowledge the record that it holds.
-    record Acknowledge(String consumer, Acknowledgement type) implements Action {
+    record Acknowledge(String consumer, Acknowledgement type) implements OfRunningClient {
         @Override
         public String text() {
             return consumer + " " + type.word() + "s its record";
+        }
+
+        @Override
+        public String client() {
+            return consumer;
+        }
+
+        @Override
+        public ClientEffect effect() {
+            return ClientEffect.NONE;
+        }
+
+        @Override
+        public String sentence(Snapshot then) {
+            return switch (type) {
+                case ACCEPT -> say("%s accepts its record.", consumer);
+                case RELEASE -> say("%s releases its record.", consumer);
+                case REJECT -> say("%s rejects its record.", consumer);
+            };
+        }
+
+        @Override
+        public String button(ShownNames names) {
+            return switch (type) {
+                case ACCEPT -> say("Accept");
+                case RELEASE -> say("Release the record");
+                case REJECT -> say("Reject");
+            };
+        }
+
+        @Override
+        public String inProgram() {
+            return say("A program calls %s.", "acknowledge()");
         }
     }
 
@@ -259,6 +616,21 @@ public sealed interface Action {
         public String text() {
             return (exists ? "create user " : "delete user ") + user;
         }
+
+        @Override
+        public List<Subject> subjects() {
+            return onCluster();
+        }
+
+        @Override
+        public String sentence(Snapshot then) {
+            return say(exists ? "We create the user %s." : "We delete the user %s.", user);
+        }
+
+        @Override
+        public String button(ShownNames names) {
+            return say(exists ? "Create user %s" : "Delete user %s", user);
+        }
     }
 
     /// Adds or removes an ACL.
@@ -267,10 +639,27 @@ public sealed interface Action {
         public String text() {
             return (exists ? "add the ACL: " : "remove the ACL: ") + acl.message();
         }
+
+        @Override
+        public List<Subject> subjects() {
+            return acl.resourceType().equals(AclRule.TOPIC)
+                    ? onTopic(acl.resourceName())
+                    : onCluster();
+        }
+
+        @Override
+        public String sentence(Snapshot then) {
+            return button(ShownNames.NONE) + ".";
+        }
+
+        @Override
+        public String button(ShownNames names) {
+            return say(exists ? "Add the ACL: %s" : "Remove the ACL: %s", say(acl.message()));
+        }
     }
 
     /// Begins, commits or aborts the transaction of a producer.
-    record Transact(String producer, TransactionCall call) implements Action {
+    record Transact(String producer, TransactionCall call) implements OfRunningClient {
         @Override
         public String text() {
             return producer
@@ -280,15 +669,58 @@ public sealed interface Action {
                         case ABORT -> " aborts its transaction";
                     };
         }
+
+        @Override
+        public String client() {
+            return producer;
+        }
+
+        @Override
+        public ClientEffect effect() {
+            return ClientEffect.NONE;
+        }
+
+        @Override
+        public String sentence(Snapshot then) {
+            return switch (call) {
+                case BEGIN -> say("%s begins a transaction.", producer);
+                case COMMIT -> say("%s commits its transaction.", producer);
+                case ABORT -> say("%s aborts its transaction.", producer);
+            };
+        }
+
+        @Override
+        public String button(ShownNames names) {
+            return switch (call) {
+                case BEGIN -> say("Begin a transaction");
+                case COMMIT -> say("Commit");
+                case ABORT -> say("Abort");
+            };
+        }
+
+        @Override
+        public String inProgram() {
+            return say("A program calls %s.", call.method() + "()");
+        }
     }
 
     /// An action on a table in the database of a client. Kafka has no part in it.
-    sealed interface OfTable extends Action {}
+    sealed interface OfTable extends Action {
+        @Override
+        default String sentence(Snapshot then) {
+            return button(ShownNames.NONE) + ".";
+        }
+    }
 
     record CreateTable(TablePlan table) implements OfTable {
         @Override
         public String text() {
             return "create table " + table.name() + " for " + table.client();
+        }
+
+        @Override
+        public List<Subject> subjects() {
+            return List.of(new Subject.OfClient(table.client()));
         }
     }
 
@@ -298,10 +730,30 @@ public sealed interface Action {
         public String text() {
             return "write a row to " + String.join(" and ", tables);
         }
+
+        @Override
+        public List<Subject> subjects() {
+            return onCluster();
+        }
+
+        @Override
+        public String button(ShownNames names) {
+            return say("Write to %s", String.join(" + ", tables));
+        }
     }
 
     /// An action on the student's program, in a test of an exercise.
-    sealed interface OfProgram extends Action {}
+    sealed interface OfProgram extends Action {
+        @Override
+        default List<Subject> subjects() {
+            return onCluster();
+        }
+
+        @Override
+        default String sentence(Snapshot then) {
+            return button(ShownNames.NONE) + ".";
+        }
+    }
 
     /// Starts the command that the student has given.
     record StartProgram() implements OfProgram {
@@ -352,6 +804,16 @@ public sealed interface Action {
         public String text() {
             return "wait until the cluster has settled";
         }
+
+        @Override
+        public List<Subject> subjects() {
+            return onCluster();
+        }
+
+        @Override
+        public String sentence(Snapshot then) {
+            return button(ShownNames.NONE) + ".";
+        }
     }
 
     /// Adds a broker, which gets the next free id.
@@ -359,6 +821,21 @@ public sealed interface Action {
         @Override
         public String text() {
             return "add a broker";
+        }
+
+        @Override
+        public List<Subject> subjects() {
+            return onCluster();
+        }
+
+        @Override
+        public String sentence(Snapshot then) {
+            return say("We add a broker.");
+        }
+
+        @Override
+        public String button(ShownNames names) {
+            return say("Add a broker");
         }
     }
 
@@ -369,6 +846,21 @@ public sealed interface Action {
         public String text() {
             return "remove broker " + broker;
         }
+
+        @Override
+        public List<Subject> subjects() {
+            return List.of(new Subject.OfNode(broker));
+        }
+
+        @Override
+        public String sentence(Snapshot then) {
+            return say("We remove broker %s.", broker);
+        }
+
+        @Override
+        public String button(ShownNames names) {
+            return say("Remove broker %s", broker);
+        }
     }
 
     /// Deletes a group without members, and its offsets.
@@ -376,6 +868,21 @@ public sealed interface Action {
         @Override
         public String text() {
             return "delete group " + group;
+        }
+
+        @Override
+        public List<Subject> subjects() {
+            return List.of(new Subject.OfGroup(group));
+        }
+
+        @Override
+        public String sentence(Snapshot then) {
+            return say("We delete the group %s.", group);
+        }
+
+        @Override
+        public String button(ShownNames names) {
+            return say("Delete the group %s", group);
         }
     }
 
@@ -385,10 +892,26 @@ public sealed interface Action {
     record Reassign(TopicPartition partition, List<Integer> replicas) implements Administrative {
         @Override
         public String text() {
-            return "move "
-                    + partition
-                    + " to brokers "
-                    + replicas.stream().map(String::valueOf).collect(Collectors.joining(", "));
+            return "move " + partition + " to brokers " + brokers();
+        }
+
+        @Override
+        public List<Subject> subjects() {
+            return onPartition(partition);
+        }
+
+        @Override
+        public String sentence(Snapshot then) {
+            return say("%s gets its replicas on these brokers: %s.", partition, brokers());
+        }
+
+        @Override
+        public String button(ShownNames names) {
+            return say("Move %s to brokers %s", partition, brokers());
+        }
+
+        private String brokers() {
+            return replicas.stream().map(String::valueOf).collect(Collectors.joining(", "));
         }
     }
 
@@ -402,6 +925,27 @@ public sealed interface Action {
             return unclean
                     ? "elect any leader for " + partition
                     : "elect the preferred leader of " + partition;
+        }
+
+        @Override
+        public List<Subject> subjects() {
+            return onPartition(partition);
+        }
+
+        @Override
+        public String sentence(Snapshot then) {
+            return say(
+                    unclean
+                            ? "We ask for an unclean election for %s."
+                            : "We ask for the election of a leader for %s.",
+                    partition);
+        }
+
+        @Override
+        public String button(ShownNames names) {
+            return say(
+                    unclean ? "Elect any leader for %s" : "Elect the preferred leader of %s",
+                    partition);
         }
     }
 
@@ -423,6 +967,42 @@ public sealed interface Action {
                     + position
                     + " of "
                     + offsets.place();
+        }
+
+        @Override
+        public List<Subject> subjects() {
+            return List.of(
+                    new Subject.OfGroup(offsets.group()),
+                    offsets.isOfAllPartitions()
+                            ? new Subject.OfTopic(offsets.topic())
+                            : new Subject.OfPartition(offsets.topic(), offsets.partition()));
+        }
+
+        @Override
+        public String sentence(Snapshot then) {
+            String group = offsets.group();
+            return switch (offsets.position()) {
+                case Position.Beginning() -> say("%s reads again from the start.", group);
+                case Position.End() -> say("%s skips to the end.", group);
+                case Position.Time(var time) ->
+                        say("%s goes on at %s UTC.", group, time.timeOfDay());
+                case Position.At(long offset) ->
+                        say("%s goes on at offset %s of %s.", group, offset, offsets.place());
+            };
+        }
+
+        @Override
+        public String button(ShownNames names) {
+            String group = names.of(offsets.group());
+            String place = offsets.place();
+            return switch (offsets.position()) {
+                case Position.Beginning() -> say("Set %s to the beginning of %s", group, place);
+                case Position.End() -> say("Set %s to the end of %s", group, place);
+                case Position.Time(var time) ->
+                        say("Set %s to %s UTC in %s", group, time.timeOfDay(), place);
+                case Position.At(long offset) ->
+                        say("Set %s to offset %s of %s", group, offset, place);
+            };
         }
     }
 
@@ -459,6 +1039,48 @@ public sealed interface Action {
                     + owner.text()
                     + (value == null ? " back to its default" : " to " + value);
         }
+
+        @Override
+        public List<Subject> subjects() {
+            return switch (owner) {
+                case Owner.Topic(String name) -> onTopic(name);
+                case Owner.Broker(int id) -> List.of(new Subject.OfNode(id));
+                case Owner.Group(String name) -> List.of(new Subject.OfGroup(name));
+                case Owner.Producer(String name) -> List.of(new Subject.OfClient(name));
+                case Owner.AllBrokers _, Owner.Clients _ -> onCluster();
+            };
+        }
+
+        @Override
+        public String sentence(Snapshot then) {
+            String name = ownerName();
+            if (name.isEmpty()) {
+                return value == null
+                        ? say("We set %s back to its default.", setting)
+                        : say("We set %s to %s.", setting, value);
+            }
+            return value == null
+                    ? say("We set %s of %s back to its default.", setting, name)
+                    : say("We set %s of %s to %s.", setting, name, value);
+        }
+
+        @Override
+        public String button(ShownNames names) {
+            return value == null
+                    ? say("Set %s to its default", setting)
+                    : say("Set %s to %s", setting, value);
+        }
+
+        /// What a sentence calls the owner; empty if it is not one thing.
+        public String ownerName() {
+            return switch (owner) {
+                case Owner.Topic it -> it.name();
+                case Owner.Group it -> it.name();
+                case Owner.Producer it -> it.name();
+                case Owner.Broker it -> say("broker %s", it.id());
+                case Owner.AllBrokers _, Owner.Clients _ -> "";
+            };
+        }
     }
 
     /// Runs one of Kafka's tools on the cluster. No command exists that [LessonOptions] rejects.
@@ -475,6 +1097,21 @@ public sealed interface Action {
         public String text() {
             return "run " + command.text();
         }
+
+        @Override
+        public List<Subject> subjects() {
+            return onCluster();
+        }
+
+        @Override
+        public String sentence(Snapshot then) {
+            return say("We run %s.", command.text());
+        }
+
+        @Override
+        public String button(ShownNames names) {
+            return say("Run the command %s", command.tool().script());
+        }
     }
 
     /// A fault. An expression can replace the id of a node. If its value is a set, the fault
@@ -484,6 +1121,29 @@ public sealed interface Action {
         public String text() {
             return template.toString();
         }
+
+        @Override
+        public List<Subject> subjects() {
+            List<Subject> known = template.subjects();
+            return known.isEmpty() ? onCluster() : known;
+        }
+
+        @Override
+        public String sentence(Snapshot then) {
+            return template.known()
+                    .map(fault -> FaultWords.sentence(fault, then))
+                    .orElseGet(() -> say("Next: %s.", text()));
+        }
+
+        @Override
+        public String button(ShownNames names) {
+            return template.known().flatMap(FaultWords::button).orElse(Action.super.button(names));
+        }
+
+        @Override
+        public String mark(ShownNames names) {
+            return template.known().flatMap(FaultWords::mark).orElse(text());
+        }
     }
 
     /// Changes the cluster's time.
@@ -491,6 +1151,16 @@ public sealed interface Action {
         @Override
         public String text() {
             return command.text();
+        }
+
+        @Override
+        public List<Subject> subjects() {
+            return onCluster();
+        }
+
+        @Override
+        public String sentence(Snapshot then) {
+            return button(ShownNames.NONE) + ".";
         }
     }
 }

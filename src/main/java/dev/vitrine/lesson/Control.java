@@ -45,37 +45,30 @@ public record Control(
 
     /// The value at which the slider is.
     public String slid() {
-        return switch (adjustable().getFirst()) {
-            case Action.Send send -> Integer.toString(send.records());
-            case Action.Configure set when set.value() != null -> set.value();
-            default -> "";
-        };
+        Action action = adjustable().getFirst();
+        if (action instanceof Action.Send send) {
+            return Integer.toString(send.records());
+        }
+        return action instanceof Action.Configure set && set.value() != null ? set.value() : "";
     }
 
     /// This control with its slider at another value.
     public Control slidTo(String value) {
-        return withActions(action ->
-                switch (action) {
-                    case Action.Send(
-                                    var producer,
-                                    int _,
-                                    int partition,
-                                    var key,
-                                    var content,
-                                    var time,
-                                    var topic) ->
-                            new Action.Send(
-                                    producer,
-                                    Integer.parseInt(value),
-                                    partition,
-                                    key,
-                                    content,
-                                    time,
-                                    topic);
-                    case Action.Configure(var owner, String setting, var _) ->
-                            new Action.Configure(owner, setting, value);
-                    default -> action;
-                });
+        return withActions(action -> {
+            if (action instanceof Action.Send send) {
+                return new Action.Send(
+                        send.producer(),
+                        Integer.parseInt(value),
+                        send.partition(),
+                        send.key(),
+                        send.value(),
+                        send.timestamp(),
+                        send.topic());
+            }
+            return action instanceof Action.Configure set
+                    ? new Action.Configure(set.owner(), set.setting(), value)
+                    : action;
+        });
     }
 
     /// The text in one of its fields.

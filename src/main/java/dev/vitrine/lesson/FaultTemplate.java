@@ -13,6 +13,8 @@ import dev.vitrine.model.fault.FaultSyntaxException;
 import dev.vitrine.model.fault.FaultVerb;
 import dev.vitrine.model.fault.FaultVerb.Operands;
 import dev.vitrine.model.fault.LinkEnd;
+import dev.vitrine.model.fault.Route;
+import dev.vitrine.model.projection.snapshot.Subject;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -55,6 +57,56 @@ public final class FaultTemplate {
     /// @throws FaultSyntaxException if a broker is not known yet
     public Fault fault() {
         return Fault.parse(text);
+    }
+
+    /// The fault; empty if one of its brokers is not known yet.
+    Optional<Fault> known() {
+        return unknownNodes() == 0 ? Optional.of(sample()) : Optional.empty();
+    }
+
+    private long unknownNodes() {
+        return parts.stream()
+                .filter(each ->
+                        each instanceof Part.Node(var node)
+                                && !(node
+                                        instanceof
+                                        Expression.Constant(Value.Number _, Value.Type _)))
+                .count();
+    }
+
+    /// The clients and the known nodes that it names.
+    List<Subject> subjects() {
+        // The sample gives the highest ids to unknown nodes.
+        long knownMax = Fault.NODE_MAX - unknownNodes();
+        List<Subject> subjects = new ArrayList<>();
+        for (LinkEnd end : ends(sample())) {
+            if (!end.client().isEmpty()) {
+                subjects.add(new Subject.OfClient(end.client()));
+            } else if (end.node() > 0 && end.node() <= knownMax) {
+                subjects.add(new Subject.OfNode(end.node()));
+            }
+        }
+        return List.copyOf(subjects);
+    }
+
+    private static List<LinkEnd> ends(Fault fault) {
+        return switch (fault) {
+            case Fault.OfNode it -> List.of(LinkEnd.of(it.node()));
+            case Fault.Cut it -> List.of(it.from(), it.to());
+            case Fault.Heal it -> List.of(it.from(), it.to());
+            case Fault.Delay it -> ends(it.route());
+            case Fault.Drop it -> ends(it.route());
+            case Fault.Fail it -> ends(it.route());
+            case Fault.Hold it -> ends(it.route());
+            case Fault.Release it -> ends(it.route());
+            case Fault.Deliver it -> ends(it.route());
+            case Fault.Swallow it -> ends(it.route());
+            case Fault.DeliverFrame _, Fault.SwallowFrame _, Fault.DelayFrame _ -> List.of();
+        };
+    }
+
+    private static List<LinkEnd> ends(Route route) {
+        return List.of(route.from(), route.to());
     }
 
     /// @throws LessonFileException if the text is no fault or names something that does not exist

@@ -53,7 +53,16 @@ public record LessonSettings(Lesson lesson) {
                         all.add(new Holder(Owner.CONSUMER, plan.name()));
                 case Action.CreateTopic(var topic) ->
                         all.add(new Holder(Owner.TOPIC, topic.name()));
-                default -> {}
+                case Action.Administrative _,
+                        Action.Unawaited _,
+                        Action.OfRunningClient _,
+                        Action.OfTable _,
+                        Action.OfProgram _,
+                        Action.Settle _,
+                        Action.AddBroker _,
+                        Action.Command _,
+                        Action.Break _,
+                        Action.Time _ -> {}
             }
         }
         Challenge challenge = lesson.challenge();

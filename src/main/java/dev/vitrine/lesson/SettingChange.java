@@ -109,7 +109,16 @@ public record SettingChange(ChangeableSetting setting, String value) {
                     new Action.Configure(owner, name, isDefault() ? null : value);
             case Action.Unawaited(Action.Administrative request) ->
                     new Action.Unawaited((Action.Administrative) applyTo(request));
-            default -> action;
+            case Action.Administrative _,
+                    Action.OfRunningClient _,
+                    Action.OfTable _,
+                    Action.OfProgram _,
+                    Action.Settle _,
+                    Action.AddBroker _,
+                    Action.Command _,
+                    Action.Break _,
+                    Action.Time _ ->
+                    action;
         };
     }
 

@@ -12,7 +12,6 @@ import dev.vitrine.lesson.ShownNames;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.model.fault.Fault;
 import dev.vitrine.model.projection.Projector;
-import dev.vitrine.picture.frames.parts.TurnButtons;
 import dev.vitrine.picture.scene.StageAnswers;
 import dev.vitrine.picture.scene.StageOptions;
 import dev.vitrine.picture.scene.TurnControl;
@@ -103,7 +102,7 @@ final class TurnSentencesTest {
             if (!controls.isEmpty()) {
                 words.add(controls.getFirst().words());
             } else if (!(action instanceof Action.Break) || isCleanStop(action)) {
-                words.add(TurnButtons.text(action, turn.names()));
+                words.add(action.button(turn.names()));
             }
             run(action, clients);
         }
@@ -111,14 +110,12 @@ final class TurnSentencesTest {
     }
 
     private static void run(Action action, Projector clients) {
-        switch (action) {
-            case Action.StartProducer(var plan) ->
-                    clients.apply(started(plan.name(), ClientKind.PRODUCER, plan.topic()));
-            case Action.StartConsumer(var plan) ->
-                    clients.apply(started(plan.name(), ClientKind.CONSUMER, ""));
-            case Action.StopClient(String client) -> clients.apply(stopped(client));
-            case Action.CrashClient(String client) -> clients.apply(stopped(client));
-            default -> {}
+        if (action instanceof Action.StartProducer(var plan)) {
+            clients.apply(started(plan.name(), ClientKind.PRODUCER, plan.topic()));
+        } else if (action instanceof Action.StartConsumer(var plan)) {
+            clients.apply(started(plan.name(), ClientKind.CONSUMER, ""));
+        } else if (!action.endedClient().isEmpty()) {
+            clients.apply(stopped(action.endedClient()));
         }
     }
 

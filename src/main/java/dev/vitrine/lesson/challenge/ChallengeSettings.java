@@ -216,7 +216,17 @@ public final class ChallengeSettings {
                 }
                 yield new Action.StartConsumer(changed);
             }
-            default -> action;
+            case Action.Administrative _,
+                    Action.Unawaited _,
+                    Action.OfRunningClient _,
+                    Action.OfTable _,
+                    Action.OfProgram _,
+                    Action.Settle _,
+                    Action.AddBroker _,
+                    Action.Command _,
+                    Action.Break _,
+                    Action.Time _ ->
+                    action;
         };
     }
 
@@ -255,28 +265,13 @@ public final class ChallengeSettings {
                 ConsumerPlan now = workload.consumerPlan(client);
                 yield now != null && mayResize(now.group()) && consumers(now.group()).size() > 1;
             }
-            case Action.Configure _,
-                    Action.CreateTopic _,
-                    Action.DeleteTopic _,
-                    Action.Elect _,
-                    Action.SetOffsets _,
-                    Action.SendRecord _,
+            case Action.Administrative _,
                     Action.Unawaited _,
-                    Action.CrashClient _,
-                    Action.PauseClient _,
-                    Action.ResumeClient _,
-                    Action.Send _,
-                    Action.DeleteKey _,
+                    Action.OfRunningClient _,
+                    Action.OfTable _,
                     Action.OfProgram _,
                     Action.Settle _,
-                    Action.OfTable _,
-                    Action.Acknowledge _,
-                    Action.SetUser _,
-                    Action.SetAcl _,
-                    Action.Transact _,
                     Action.AddBroker _,
-                    Action.RemoveBroker _,
-                    Action.DeleteGroup _,
                     Action.Command _,
                     Action.Break _ ->
                     false;

@@ -65,7 +65,7 @@ record ControlReader(
             for (String value : control.slider()) {
                 fields.check(
                         "slider",
-                        () -> ActionReader.check(set.owner(), Map.of(set.setting(), value)));
+                        () -> SettingFields.check(set.owner(), Map.of(set.setting(), value)));
             }
         } else {
             for (Json value : fields.list("slider")) {

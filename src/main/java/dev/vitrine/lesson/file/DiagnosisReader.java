@@ -69,7 +69,7 @@ final class DiagnosisReader {
     private Diagnosis.Command command(SchemaFields fields) {
         return new Diagnosis.Command(
                 fields.text("button"),
-                CommandReader.read(fields.as(ActionSchema.COMMAND), symbols.copy()).command());
+                CommandFields.read(fields.as(CommandFields.COMMAND), symbols.copy()).command());
     }
 
     private List<Map<String, String>> variants(SchemaFields fields) {

@@ -32,7 +32,7 @@ final class DiagnosisSchema {
                         "offeredCommand",
                         "a command to offer",
                         required("button", new Prose(), "The words on the button."),
-                        ActionSchema.COMMAND.field("run"));
+                        CommandFields.COMMAND.field("run"));
         return object(
                 "diagnosis",
                 "a diagnosis",

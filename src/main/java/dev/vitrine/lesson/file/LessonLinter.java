@@ -259,8 +259,7 @@ final class LessonLinter {
                 || (action instanceof Action.OfProgram && !(action instanceof Action.KillProgram))
                 || action instanceof Action.Transact
                 || action instanceof Action.StartConsumer
-                || action instanceof Action.StopClient
-                || action instanceof Action.CrashClient
+                || !action.endedClient().isEmpty()
                 || action instanceof Action.Reassign
                 || action instanceof Action.Break;
     }
@@ -424,29 +423,8 @@ final class LessonLinter {
                                 .flatMap(chapter -> chapter.steps().stream())
                                 .flatMap(step -> step.actions().stream()))
                 .flatMap(actions -> actions)
-                .flatMap(action ->
-                        switch (action) {
-                            case Action.StartProducer(var plan) -> Stream.of(plan.name());
-                            case Action.StartConsumer(var plan) -> Stream.of(plan.name());
-                            case Action.Administrative _,
-                                    Action.Unawaited _,
-                                    Action.StopClient _,
-                                    Action.CrashClient _,
-                                    Action.PauseClient _,
-                                    Action.ResumeClient _,
-                                    Action.Send _,
-                                    Action.DeleteKey _,
-                                    Action.OfProgram _,
-                                    Action.OfTable _,
-                                    Action.Settle _,
-                                    Action.Acknowledge _,
-                                    Action.Transact _,
-                                    Action.AddBroker _,
-                                    Action.Command _,
-                                    Action.Break _,
-                                    Action.Time _ ->
-                                    Stream.empty();
-                        })
+                .map(Action::startedClient)
+                .filter(client -> !client.isEmpty())
                 .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 

@@ -205,10 +205,10 @@ public final class LessonReader {
                 settings,
                 actions.rights().users(fields),
                 fields.parts("acls", actions.rights()::acl),
-                fields.parts("topics", actions::topic),
+                fields.parts("topics", each -> TopicFields.topic(actions, each)),
                 new Clients(
-                        fields.parts("producers", actions::producer),
-                        fields.parts("consumers", actions::consumer)),
+                        fields.parts("producers", each -> ProducerFields.producer(actions, each)),
+                        fields.parts("consumers", each -> ConsumerFields.consumer(actions, each))),
                 fields.isTrue("repeatable"));
     }
 

@@ -336,15 +336,15 @@ public final class LessonSchema {
                                     + " allows."),
                     field(
                             "topics",
-                            new Items(new Part(ActionSchema.TOPIC), 0, ITEMS_MAX),
+                            new Items(new Part(TopicFields.TOPIC), 0, ITEMS_MAX),
                             "Topics that exist from the start."),
                     field(
                             "producers",
-                            new Items(new Part(ActionSchema.PRODUCER), 0, ITEMS_MAX),
+                            new Items(new Part(ProducerFields.PRODUCER), 0, ITEMS_MAX),
                             "Producers that run from the start."),
                     field(
                             "consumers",
-                            new Items(new Part(ActionSchema.CONSUMER), 0, ITEMS_MAX),
+                            new Items(new Part(ConsumerFields.CONSUMER), 0, ITEMS_MAX),
                             "Consumers that run from the start."));
 
     private static final ObjectSchema CHANGEABLE =

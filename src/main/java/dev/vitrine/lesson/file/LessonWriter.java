@@ -3,15 +3,6 @@ package dev.vitrine.lesson.file;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
-import dev.vitrine.cluster.workload.Administrator.Owner;
-import dev.vitrine.cluster.workload.ConsumerPlan;
-import dev.vitrine.cluster.workload.HandRecord;
-import dev.vitrine.cluster.workload.NewOffsets;
-import dev.vitrine.cluster.workload.NewOffsets.Position;
-import dev.vitrine.cluster.workload.ProducerPlan;
-import dev.vitrine.cluster.workload.TablePlan;
-import dev.vitrine.cluster.workload.TransactionCall;
-import dev.vitrine.engine.event.QuotaEntity;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Binding;
 import dev.vitrine.lesson.Challenge;
@@ -20,13 +11,11 @@ import dev.vitrine.lesson.Control;
 import dev.vitrine.lesson.Diagnosis;
 import dev.vitrine.lesson.Exercise;
 import dev.vitrine.lesson.Expectation;
-import dev.vitrine.lesson.FaultTemplate;
 import dev.vitrine.lesson.GlossaryTerm;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Chapter;
 import dev.vitrine.lesson.Lesson.Clients;
 import dev.vitrine.lesson.Lesson.Step;
-import dev.vitrine.lesson.Lesson.TopicPlan;
 import dev.vitrine.lesson.Lesson.Topology;
 import dev.vitrine.lesson.Measure;
 import dev.vitrine.lesson.Question;
@@ -39,8 +28,6 @@ import dev.vitrine.lesson.Wait;
 import dev.vitrine.lesson.Wording;
 import dev.vitrine.lesson.expression.ParsedExpression;
 
-import org.apache.kafka.clients.producer.ProducerConfig;
-
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -48,6 +35,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.StringJoiner;
 
 /// Writes a lesson as JSON for [LessonReader]. Leaves out default values.
 public final class LessonWriter {
@@ -138,10 +126,16 @@ public final class LessonWriter {
         json.put("settings", topology.settings());
         json.put("users", topology.users());
         json.parts("acls", topology.acls(), RightsFields::write);
-        json.parts("topics", topology.topics(), LessonWriter::write);
+        json.parts("topics", topology.topics(), TopicFields::write);
         Clients clients = topology.clients();
-        json.parts("producers", clients.producers(), (part, start) -> write(part, start.plan()));
-        json.parts("consumers", clients.consumers(), (part, start) -> write(part, start.plan()));
+        json.parts(
+                "producers",
+                clients.producers(),
+                (part, start) -> ProducerFields.write(part, start.plan()));
+        json.parts(
+                "consumers",
+                clients.consumers(),
+                (part, start) -> ConsumerFields.write(part, start.plan()));
     }
 
     private static void write(FieldWriter json, Measure measure) {
@@ -329,191 +323,37 @@ public final class LessonWriter {
         return json.line();
     }
 
+    /// The fields with which a client starts, and its Kafka settings. Those with their default are
+    /// left out.
+    public static Map<String, String> fields(Action.StartClient start) {
+        FieldWriter json = new FieldWriter(ActionSchema.ACTION);
+        write(json, start);
+        Map<String, String> fields = new LinkedHashMap<>();
+        flatten(json.node(), fields);
+        return fields;
+    }
+
+    private static void flatten(JsonNode object, Map<String, String> fields) {
+        for (Map.Entry<String, JsonNode> field : object.properties()) {
+            JsonNode value = field.getValue();
+            if (value.isObject()) {
+                flatten(value, fields);
+            } else if (value.isArray()) {
+                StringJoiner items = new StringJoiner(", ");
+                value.forEach(item -> items.add(item.asText()));
+                fields.put(field.getKey(), items.toString());
+            } else {
+                fields.put(field.getKey(), value.asText());
+            }
+        }
+    }
+
     private static void write(FieldWriter json, Action action) {
-        switch (action) {
-            case Action.Unawaited(Action.Administrative request) -> {
-                write(json, request);
-                json.put("unawaited", true);
-            }
-            case Action.CreateTopic(TopicPlan topic) -> write(json.part("createTopic"), topic);
-            case Action.CreatePartitions(String topic, int partitions, var replicas) -> {
-                FieldWriter more = json.part("createPartitions");
-                more.put("topic", topic);
-                more.put("partitions", partitions);
-                more.put("replicas", replicas);
-            }
-            case Action.DeleteTopic(String topic) -> json.put("deleteTopic", topic);
-            case Action.Reassign(var partition, var replicas) -> {
-                FieldWriter move = json.part("reassign");
-                move.put("partition", partition.toString());
-                move.put("replicas", replicas);
-            }
-            case Action.Elect(var partition, boolean unclean) -> {
-                FieldWriter election = json.part("elect");
-                election.put("partition", partition.toString());
-                election.put("unclean", unclean);
-            }
-            case Action.SetOffsets(NewOffsets offsets) -> write(json.part("setOffsets"), offsets);
-            case Action.CrashClient(String client) -> json.put("crashClient", client);
-            case Action.StartProducer(ProducerPlan plan) -> write(json.part("startProducer"), plan);
-            case Action.StartConsumer(ConsumerPlan plan) -> write(json.part("startConsumer"), plan);
-            case Action.StopClient(String client) -> json.put("stopClient", client);
-            case Action.PauseClient(String client) -> json.put("pauseClient", client);
-            case Action.ResumeClient(String client) -> json.put("resumeClient", client);
-            case Action.Acknowledge(String consumer, var type) -> json.put(type.word(), consumer);
-            case Action.SetUser(String user, boolean exists) ->
-                    json.put(exists ? "createUser" : "deleteUser", user);
-            case Action.SetAcl(var acl, boolean exists) ->
-                    RightsFields.write(json.part(exists ? "addAcl" : "removeAcl"), acl);
-            case Action.StartProgram() -> json.put("program", "start");
-            case Action.CloseInput() -> json.put("program", "closeInput");
-            case Action.RemoveFromGroup() -> json.put("program", "removeFromGroup");
-            case Action.KillProgram() -> json.put("program", "kill");
-            case Action.Feed(List<String> lines) -> json.put("feed", lines);
-            case Action.Settle(boolean all) -> json.putAlways("settle", all ? "all" : "exceptLag");
-            case Action.AddBroker() -> json.part("addBroker");
-            case Action.RemoveBroker(int broker) -> json.put("removeBroker", broker);
-            case Action.DeleteGroup(String group) -> json.put("deleteGroup", group);
-            case Action.Send(
-                            String producer,
-                            int records,
-                            int partition,
-                            var key,
-                            var value,
-                            var time,
-                            var topic) -> {
-                FieldWriter send = json.part("send");
-                send.put("producer", producer);
-                send.put("topic", topic);
-                send.put("records", records);
-                send.put("partition", partition);
-                send.put("key", key);
-                send.put("value", value);
-                send.put("timestamp", time == null ? "" : time.text());
-            }
-            case Action.CreateTable(TablePlan plan) -> {
-                FieldWriter table = json.part("createTable");
-                table.put("name", plan.name());
-                table.put("client", plan.client());
-                table.put("uniqueKey", plan.kind() == TablePlan.Kind.UNIQUE_KEY);
-                table.put("outbox", plan.kind() == TablePlan.Kind.OUTBOX);
-            }
-            case Action.Insert(var tables, String key, String value) -> {
-                FieldWriter row = json.part("insert");
-                row.put("into", tables);
-                row.put("key", key);
-                row.put("value", value);
-            }
-            case Action.DeleteKey(String producer, String key) -> {
-                FieldWriter deletion = json.part("deleteKey");
-                deletion.put("producer", producer);
-                deletion.put("key", key);
-            }
-            case Action.SendRecord(HandRecord record) -> write(json.part("sendRecord"), record);
-            case Action.Transact(String producer, TransactionCall call) ->
-                    json.put(call.method(), producer);
-            case Action.Command(var command, var input, boolean mayFail) -> {
-                FieldWriter run = json.part("command");
-                run.put("run", command.text());
-                run.put("input", input);
-                run.put("mayFail", mayFail);
-            }
-            case Action.Configure configure -> write(json.part("configure"), configure);
-            case Action.Break(FaultTemplate fault) -> json.put("fault", fault.toString());
-            case Action.Time(var command) ->
-                    json.put("time", command.text().substring("time ".length()));
+        if (action instanceof Action.Unawaited(var request)) {
+            write(json, request);
+            json.put("unawaited", true);
+        } else {
+            ActionSchema.formOf(action).write(json, action);
         }
-    }
-
-    private static void write(FieldWriter json, Action.Configure configure) {
-        switch (configure.owner()) {
-            case Owner.Topic(String name) -> json.put("topic", name);
-            case Owner.Broker(int id) -> json.put("broker", id);
-            case Owner.Group(String name) -> json.put("group", name);
-            case Owner.Clients(QuotaEntity entity) ->
-                    entity.parts()
-                            .forEach((type, name) ->
-                                    json.put(
-                                            type.equals(QuotaEntity.USER) ? "user" : "clientId",
-                                            QuotaEntity.textOf(name)));
-            case Owner.Producer(String name) -> json.put("producer", name);
-            case Owner.AllBrokers() -> json.put("allBrokers", true);
-        }
-        json.put("setting", configure.setting());
-        json.putUnlessNull("value", configure.value());
-    }
-
-    private static void write(FieldWriter json, HandRecord record) {
-        json.put("topic", record.topic());
-        json.put("partition", record.partition());
-        json.putUnlessNull("key", record.key());
-        json.putUnlessNull("value", record.value());
-        json.parts(
-                "headers",
-                record.headers(),
-                (part, header) -> {
-                    part.put("name", header.name());
-                    part.putUnlessNull("value", header.value());
-                });
-    }
-
-    private static void write(FieldWriter json, NewOffsets offsets) {
-        json.put("group", offsets.group());
-        json.put(offsets.isOfAllPartitions() ? "topic" : "partition", offsets.place());
-        switch (offsets.position()) {
-            case Position.Beginning() -> json.put("to", "beginning");
-            case Position.End() -> json.put("to", "end");
-            case Position.At(long offset) -> json.putAlways("offset", offset);
-            case Position.Time(var time) -> json.put("to", time.text());
-        }
-        json.put("mayFail", offsets.mayFail());
-    }
-
-    private static void write(FieldWriter json, TopicPlan topic) {
-        json.put("name", topic.name());
-        if (topic.replicas().isEmpty()) {
-            json.putAlways("partitions", topic.partitions());
-            json.putAlways("replicationFactor", topic.replicationFactor());
-        }
-        json.put("replicas", topic.replicas());
-        json.put("settings", topic.settings());
-    }
-
-    private static void write(FieldWriter json, ProducerPlan plan) {
-        json.put("name", plan.name());
-        json.put("topic", plan.topic());
-        json.put("partition", plan.partition());
-        json.put("acks", plan.acks());
-        if (plan.idempotent() != plan.acks().equals("all")) {
-            json.putAlways("idempotence", plan.idempotent());
-        }
-        json.put("keys", plan.keys());
-        json.put("values", plan.values());
-        json.put("recordBytes", plan.recordBytes());
-        if (plan.recordBytes() > 0) {
-            json.put("filling", plan.filling().word());
-        }
-        json.put("recordsPerSecond", plan.recordsPerSecond());
-        json.put("transactionalId", plan.transactionalId());
-        RightsFields.write(json, plan.login());
-        json.put("settings", plan.with(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "").settings());
-    }
-
-    private static void write(FieldWriter json, ConsumerPlan plan) {
-        json.put("name", plan.name());
-        json.put("group", plan.group());
-        json.put("topics", plan.topics());
-        json.put("commit", plan.commit().text());
-        json.put("processingMs", plan.processingMs());
-        json.put("stuckAfter", plan.stuckAfter());
-        json.put("failsOn", plan.failures().on());
-        json.put("skipsFailures", plan.failures().skipped());
-        json.put("deadLetterTopic", plan.failures().deadLetterTopic());
-        json.put("writesTo", plan.output().topic());
-        json.put("transactionalId", plan.output().transactionalId());
-        json.put("countsBy", plan.output().countsBy().text());
-        json.put("share", plan.share().text());
-        RightsFields.write(json, plan.login());
-        json.put("settings", plan.settings());
     }
 }

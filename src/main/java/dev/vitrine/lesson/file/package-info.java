@@ -7,7 +7,8 @@
 ///    any spelling.
 /// 2. [LessonSchema] and [ActionSchema]: which objects and fields a lesson file has. With an
 ///    [ObjectSchema], [SchemaFields] reads one object and [FieldWriter] writes one. [Schema]
-///    generates the schema for editors.
+///    generates the schema for editors. Each action has an [ActionForm]. Classes such as
+///    [TopicFields] describe, read and write the objects in actions.
 /// 3. [LessonReader] and its parts [StepReader], [ActionReader] and [ViewDirectiveReader]: from
 ///    JSON to a lesson. [CodeReader] and [CodeMarkers] add the programs that it shows.
 /// 4. [LessonValidator]: checks any file in the folder; [StartCheck] finds settings that `play`

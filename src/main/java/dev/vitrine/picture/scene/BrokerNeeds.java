@@ -100,7 +100,13 @@ final class BrokerNeeds {
                     Action.Elect _ ->
                     true;
             case Action.Command run -> TOOLS.contains(run.command().tool());
-            default -> false;
+            case Action.Administrative _,
+                    Action.OfClient _,
+                    Action.OfTable _,
+                    Action.OfProgram _,
+                    Action.Settle _,
+                    Action.Time _ ->
+                    false;
         };
     }
 

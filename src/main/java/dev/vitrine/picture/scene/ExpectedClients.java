@@ -36,13 +36,10 @@ public record ExpectedClients(List<Set<String>> steps) {
     }
 
     private static void follow(Action action, Set<String> running, Set<String> closed) {
-        switch (action) {
-            case Action.StartProducer(var plan) -> running.add(plan.name());
-            case Action.StartConsumer(var plan) -> running.add(plan.name());
-            case Action.StopClient(String client) when running.remove(client) -> closed.add(client);
-            case Action.CrashClient(String client) when running.remove(client) ->
-                    closed.add(client);
-            default -> {}
+        if (action instanceof Action.StartClient start) {
+            running.add(start.client());
+        } else if (running.remove(action.endedClient())) {
+            closed.add(action.endedClient());
         }
     }
 

@@ -91,7 +91,15 @@ final class ExpectedRecords {
                     Stream.ofNullable(producers.get(producer))
                             .forEach(plan -> count(plan.topic(), -1, ""));
             case Action.SendRecord(var record) -> count(record.topic(), -1, "");
-            default -> {}
+            case Action.Administrative _,
+                    Action.OfClient _,
+                    Action.OfTable _,
+                    Action.OfProgram _,
+                    Action.Settle _,
+                    Action.AddBroker _,
+                    Action.Command _,
+                    Action.Break _,
+                    Action.Time _ -> {}
         }
     }
 

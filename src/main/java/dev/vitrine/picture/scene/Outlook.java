@@ -92,18 +92,14 @@ public record Outlook(
             if (i < ofSteps) {
                 expected.add(actions.get(i), !isEarlier);
             }
-            switch (actions.get(i)) {
-                case Action.StartProducer(var plan) -> {
-                    producers.put(plan.name(), plan);
-                    ended.remove(plan.name());
-                }
-                case Action.StartConsumer(var plan) -> {
-                    consumers.put(plan.name(), plan);
-                    ended.remove(plan.name());
-                }
-                case Action.StopClient(String client) when isEarlier -> ended.add(client);
-                case Action.CrashClient(String client) when isEarlier -> ended.add(client);
-                default -> {}
+            Action action = actions.get(i);
+            ended.remove(action.startedClient());
+            if (action instanceof Action.StartProducer(var plan)) {
+                producers.put(plan.name(), plan);
+            } else if (action instanceof Action.StartConsumer(var plan)) {
+                consumers.put(plan.name(), plan);
+            } else if (isEarlier && !action.endedClient().isEmpty()) {
+                ended.add(action.endedClient());
             }
         }
         ended.removeIf(client -> names(references, new Subject.OfClient(client)));

@@ -1,7 +1,5 @@
 package dev.vitrine.picture.scene;
 
-import dev.vitrine.cluster.workload.Administrator.Owner;
-import dev.vitrine.engine.event.AclRule;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Diagnosis;
 import dev.vitrine.lesson.Lesson;
@@ -139,62 +137,23 @@ public record StepNeeds(
         return things;
     }
 
-    /// The clients, groups and topics that an action works on.
+    /// The clients and topics that an action works on. A group counts only if its offsets are set,
+    /// because it brings all its members to the stage.
     static List<Subject> things(Action action) {
-        return switch (action) {
-            case Action.Unawaited unawaited -> things(unawaited.request());
-            case Action.CreateTopic create -> topic(create.topic().name());
-            case Action.CreatePartitions create -> topic(create.topic());
-            case Action.DeleteTopic delete -> topic(delete.topic());
-            case Action.Reassign move -> topic(move.partition().topic());
-            case Action.SendRecord(var record) -> topic(record.topic());
-            case Action.Elect elect -> topic(elect.partition().topic());
-            case Action.Configure set when set.owner() instanceof Owner.Topic(String name) ->
-                    topic(name);
-            case Action.Configure set when set.owner() instanceof Owner.Producer(String name) ->
-                    client(name);
-            case Action.SetOffsets(var offsets) ->
-                    List.of(
-                            new Subject.OfGroup(offsets.group()),
-                            new Subject.OfTopic(offsets.topic()));
-            case Action.StartProducer(var plan) -> client(plan.name(), Stream.of(plan.topic()));
-            case Action.StartConsumer(var plan) ->
-                    client(
-                            plan.name(),
-                            Stream.concat(
-                                    plan.topics().stream(),
-                                    Stream.of(
-                                            plan.output().topic(),
-                                            plan.failures().deadLetterTopic())));
-            case Action.StopClient stop -> client(stop.client());
-            case Action.CrashClient crash -> client(crash.client());
-            case Action.PauseClient pause -> client(pause.client());
-            case Action.ResumeClient resume -> client(resume.client());
-            case Action.Send send when !send.topic().isEmpty() ->
-                    client(send.producer(), Stream.of(send.topic()));
-            case Action.Send send -> client(send.producer());
-            case Action.CreateTable(var table) -> client(table.client());
-            case Action.DeleteKey delete -> client(delete.producer());
-            case Action.Acknowledge done -> client(done.consumer());
-            case Action.SetAcl(var acl, var _) when acl.resourceType().equals(AclRule.TOPIC) ->
-                    topic(acl.resourceName());
-            case Action.Transact call -> client(call.producer());
-            case Action.Break(var template) ->
-                    template.clients().stream().<Subject>map(Subject.OfClient::new).toList();
-            default -> List.of();
-        };
-    }
-
-    private static List<Subject> topic(String name) {
-        return List.of(new Subject.OfTopic(name));
-    }
-
-    private static List<Subject> client(String name) {
-        return List.of(new Subject.OfClient(name));
-    }
-
-    private static List<Subject> client(String name, Stream<String> topics) {
-        return Stream.concat(client(name).stream(), topics.map(Subject.OfTopic::new)).toList();
+        if (action instanceof Action.Unawaited(var request)) {
+            return things(request);
+        }
+        return action.subjects().stream()
+                .map(each ->
+                        each instanceof Subject.OfPartition it
+                                ? new Subject.OfTopic(it.topic())
+                                : each)
+                .filter(each ->
+                        each instanceof Subject.OfClient
+                                || each instanceof Subject.OfTopic
+                                || (each instanceof Subject.OfGroup
+                                        && action instanceof Action.SetOffsets))
+                .toList();
     }
 
     /// The places that answer the question of a step.

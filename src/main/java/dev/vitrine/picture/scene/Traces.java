@@ -15,7 +15,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongPredicate;
-import java.util.function.Predicate;
 
 /// What changed in the last seconds. A failover or a rebalance is too quick to watch, so free play
 /// marks its result for a while.
@@ -80,18 +79,14 @@ public final class Traces {
             Action action, Map<TopicPartition, String> moved, GroupView group) {
         Map<String, List<TopicPartition>> members = new LinkedHashMap<>();
         group.members().forEach(each -> members.put(each.clientId(), each.assignment()));
-        Predicate<String> hasLeft =
-                client -> moved.containsValue(client) && !members.containsKey(client);
-        return switch (action) {
+        if (action instanceof Action.StartConsumer(var plan)) {
             // A member that starts in an empty group takes nothing from another.
-            case Action.StartConsumer(var plan) ->
-                    members.size() > 1
-                            && members.getOrDefault(plan.name(), List.of()).stream()
-                                    .anyMatch(moved::containsKey);
-            case Action.StopClient(String client) -> hasLeft.test(client);
-            case Action.CrashClient(String client) -> hasLeft.test(client);
-            default -> false;
-        };
+            return members.size() > 1
+                    && members.getOrDefault(plan.name(), List.of()).stream()
+                            .anyMatch(moved::containsKey);
+        }
+        String ended = action.endedClient();
+        return !ended.isEmpty() && moved.containsValue(ended) && !members.containsKey(ended);
     }
 
     /// Those of the last rebalance, however long ago.

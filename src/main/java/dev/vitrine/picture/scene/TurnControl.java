@@ -1,9 +1,7 @@
 package dev.vitrine.picture.scene;
 
-import static dev.vitrine.support.text.Texts.english;
 import static dev.vitrine.support.text.Texts.say;
 
-import dev.vitrine.cluster.workload.TransactionCall;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.ShownNames;
 import dev.vitrine.model.fault.Fault;
@@ -44,40 +42,10 @@ public record TurnControl(
     private static @Nullable TurnControl of(
             int index, Action action, Snapshot snapshot, ShownNames names) {
         return switch (action) {
-            case Action.StartProducer(var plan) -> start(index, plan.name(), true, snapshot, names);
-            case Action.StartConsumer(var plan) ->
-                    start(index, plan.name(), false, snapshot, names);
-            case Action.StopClient(String client) ->
-                    stop(index, client, english("Close"), snapshot);
-            case Action.CrashClient(String client) ->
-                    stop(index, client, english("Pull the plug"), snapshot);
-            case Action.PauseClient(String client) ->
-                    stop(index, client, english("Pause"), snapshot);
-            case Action.ResumeClient(String client) -> on(index, client, say("Continue"), snapshot);
-            case Action.Send send -> on(index, send.producer(), words(send, snapshot), snapshot);
-            case Action.DeleteKey(String producer, String key) ->
-                    on(index, producer, say("Delete %s", key), snapshot);
-            case Action.Acknowledge(String consumer, var type) ->
-                    on(
-                            index,
-                            consumer,
-                            switch (type) {
-                                case ACCEPT -> say("Accept");
-                                case RELEASE -> say("Release the record");
-                                case REJECT -> say("Reject");
-                            },
-                            snapshot);
-            case Action.Transact(String producer, TransactionCall call) ->
-                    on(
-                            index,
-                            producer,
-                            say(
-                                    switch (call) {
-                                        case BEGIN -> "Begin a transaction";
-                                        case COMMIT -> "Commit";
-                                        case ABORT -> "Abort";
-                                    }),
-                            snapshot);
+            case Action.StartClient it -> start(index, it, snapshot, names);
+            case Action.Send it when it.key().isEmpty() ->
+                    on(index, it, words(it, snapshot), snapshot);
+            case Action.OfRunningClient it -> on(index, it, it.button(names), snapshot);
             case Action.Administrative _,
                     Action.Unawaited _,
                     Action.AddBroker _,
@@ -92,23 +60,26 @@ public record TurnControl(
     }
 
     private static @Nullable TurnControl start(
-            int index, String client, boolean produces, Snapshot snapshot, ShownNames names) {
+            int index, Action.StartClient start, Snapshot snapshot, ShownNames names) {
+        String client = start.client();
+        boolean produces = start instanceof Action.StartProducer;
         ClientView known = snapshot.client(client);
         if (known != null && known.isHere()) {
             return null;
         }
-        String words = known == null ? "+ " + say("Start %s", names.of(client)) : say("Open again");
+        String words = known == null ? "+ " + start.button(names) : say("Open again");
         return new TurnControl(index, client, produces, words, Pulsing.Effect.STARTS);
     }
 
-    private static TurnControl stop(int index, String client, String words, Snapshot snapshot) {
+    private static TurnControl on(
+            int index, Action.OfClient action, String words, Snapshot snapshot) {
+        Pulsing.Effect effect =
+                switch (action.effect()) {
+                    case STOPS, CRASHES, PAUSES -> Pulsing.Effect.STOPS;
+                    case STARTS, RESUMES, NONE -> Pulsing.Effect.STARTS;
+                };
         return new TurnControl(
-                index, client, produces(client, snapshot), say(words), Pulsing.Effect.STOPS);
-    }
-
-    private static TurnControl on(int index, String client, String words, Snapshot snapshot) {
-        return new TurnControl(
-                index, client, produces(client, snapshot), words, Pulsing.Effect.STARTS);
+                index, action.client(), produces(action.client(), snapshot), words, effect);
     }
 
     private static boolean produces(String client, Snapshot snapshot) {
@@ -117,9 +88,7 @@ public record TurnControl(
     }
 
     private static String words(Action.Send send, Snapshot snapshot) {
-        if (!send.key().isEmpty()) {
-            return say("Send for %s", send.key());
-        }
+
         ClientView producer = snapshot.client(send.producer());
         String topic = producer == null ? "" : producer.topic();
         return say(

@@ -7,7 +7,6 @@ import dev.vitrine.lesson.ChangeableSetting;
 import dev.vitrine.lesson.SettingChange;
 import dev.vitrine.lesson.ShownNames;
 import dev.vitrine.lesson.SideBySide;
-import dev.vitrine.model.fault.Fault;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.DrawnElement;
@@ -160,32 +159,13 @@ record DifferenceStrip(DrawingBuilder drawing, Box area, ShownNames names) {
         };
     }
 
-    /// An action without words of its own is written as a lesson file has it.
-    private String words(Action action) {
-        return switch (action) {
-            case Action.Send send -> say("%s sends %s", names.of(send.producer()), send.records());
-            case Action.StartProducer(var plan) -> say("%s starts", names.of(plan.name()));
-            case Action.StartConsumer(var plan) -> say("%s starts", names.of(plan.name()));
-            case Action.StopClient(String client) -> say("%s stops", names.of(client));
-            case Action.CrashClient(String client) -> say("%s crashes", names.of(client));
-            case Action.Break(var template) ->
-                    switch (template.fault()) {
-                        case Fault.Hold _ -> say("requests are held");
-                        case Fault.Kill kill -> say("broker %s killed", kill.node());
-                        case Fault.Restart restart -> say("broker %s restarted", restart.node());
-                        default -> action.text();
-                    };
-            default -> action.text();
-        };
-    }
-
     /// A fault for several brokers is one action for each. It gets one mark.
     private List<ActionLog.Done> newest(List<ActionLog.Done> actions) {
         List<ActionLog.Done> kept = new ArrayList<>();
         for (ActionLog.Done each : actions) {
             if (kept.isEmpty()
                     || !(each.action() instanceof Action.Break)
-                    || !words(kept.getLast().action()).equals(words(each.action()))) {
+                    || !kept.getLast().action().mark(names).equals(each.action().mark(names))) {
                 kept.add(each);
             }
         }
@@ -196,7 +176,7 @@ record DifferenceStrip(DrawingBuilder drawing, Box area, ShownNames names) {
         List<String> marks = new ArrayList<>();
         int parted = partedAtMs.isPresent() ? 0 : -1;
         for (ActionLog.Done each : newest(actions)) {
-            marks.add(words(each.action()));
+            marks.add(each.action().mark(names));
             if (partedAtMs.isPresent() && each.atMs() <= partedAtMs.getAsLong()) {
                 parted = marks.size();
             }

@@ -10,6 +10,7 @@ import dev.vitrine.cluster.workload.ProducerPlan;
 import dev.vitrine.cluster.workload.TransactionCall;
 import dev.vitrine.cluster.workload.Workload;
 import dev.vitrine.lesson.Action;
+import dev.vitrine.lesson.ClientEffect;
 import dev.vitrine.lesson.FaultTemplate;
 import dev.vitrine.lesson.Lesson.TopicPlan;
 import dev.vitrine.model.fault.Fault;
@@ -92,23 +93,26 @@ final class ActionEffects {
                     Effect.of(isLike(plan, workload.producerPlan(plan.name())));
             case Action.StartConsumer(var plan) ->
                     Effect.of(isLike(plan, workload.consumerPlan(plan.name())));
-            case Action.StopClient(String client) -> Effect.of(!isRunning(client));
-            case Action.CrashClient(String client) -> Effect.of(!isRunning(client));
-            case Action.PauseClient(String client) -> Effect.of(workload.isPaused(client));
-            case Action.ResumeClient(String client) ->
-                    Effect.of(isRunning(client) && !workload.isPaused(client));
             case Action.Transact(String producer, TransactionCall call) ->
                     Effect.of(workload.lastCall(producer) == call);
-            case Action.Send _,
-                    Action.DeleteKey _,
-                    Action.Acknowledge _,
-                    Action.OfProgram _,
+            case Action.OfRunningClient it -> of(it.effect(), it.client());
+            case Action.OfProgram _,
                     Action.OfTable _,
                     Action.Settle _,
                     Action.AddBroker _,
                     Action.Command _,
                     Action.Time _ ->
                     Effect.INVISIBLE;
+        };
+    }
+
+    private Effect of(ClientEffect wanted, String client) {
+        return switch (wanted) {
+            case STARTS -> Effect.of(isRunning(client));
+            case STOPS, CRASHES -> Effect.of(!isRunning(client));
+            case PAUSES -> Effect.of(workload.isPaused(client));
+            case RESUMES -> Effect.of(isRunning(client) && !workload.isPaused(client));
+            case NONE -> Effect.INVISIBLE;
         };
     }
 

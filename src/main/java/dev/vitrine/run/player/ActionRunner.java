@@ -165,12 +165,7 @@ final class ActionRunner {
 
     /// Stops a client of the user that has the name of the lesson's next client.
     private void makeRoom(Action action) throws InterruptedException {
-        String client =
-                switch (action) {
-                    case Action.StartProducer(var plan) -> plan.name();
-                    case Action.StartConsumer(var plan) -> plan.name();
-                    default -> "";
-                };
+        String client = action.startedClient();
         if (!client.isEmpty() && !script.isRunning(client) && !hasEffect(action)) {
             execute(new Action.StopClient(client), true);
         }

@@ -54,12 +54,7 @@ final class ScriptedState {
     void add(Action action) {
         switch (action) {
             case Action.Break(FaultTemplate template) -> add(template.fault());
-            case Action.StartProducer(var plan) -> start(plan.name(), action);
-            case Action.StartConsumer(var plan) -> start(plan.name(), action);
-            case Action.StopClient(String client) -> stop(client);
-            case Action.CrashClient(String client) -> stop(client);
-            case Action.PauseClient(String client) -> paused.add(client);
-            case Action.ResumeClient(String client) -> paused.remove(client);
+            case Action.OfClient it -> follow(it);
             case Action.AddBroker() -> nodes++;
             case Action.Configure set
                     when set.owner() instanceof Owner.Producer(String name)
@@ -67,15 +62,22 @@ final class ScriptedState {
                     clients.put(name, new Action.StartProducer(set.in(plan)));
             case Action.Administrative _,
                     Action.Unawaited _,
-                    Action.Command _,
-                    Action.Send _,
-                    Action.DeleteKey _,
-                    Action.OfProgram _,
                     Action.OfTable _,
+                    Action.OfProgram _,
                     Action.Settle _,
-                    Action.Acknowledge _,
-                    Action.Transact _,
+                    Action.Command _,
                     Action.Time _ -> {}
+        }
+    }
+
+    private void follow(Action.OfClient action) {
+        String client = action.client();
+        switch (action.effect()) {
+            case STARTS -> start(client, action);
+            case STOPS, CRASHES -> stop(client);
+            case PAUSES -> paused.add(client);
+            case RESUMES -> paused.remove(client);
+            case NONE -> {}
         }
     }
 

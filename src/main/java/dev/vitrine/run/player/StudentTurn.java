@@ -3,7 +3,6 @@ package dev.vitrine.run.player;
 import dev.vitrine.cluster.live.Cluster;
 import dev.vitrine.cluster.workload.LessonProducer;
 import dev.vitrine.cluster.workload.ledger.Ledger;
-import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.model.fault.Fault;
 import dev.vitrine.model.projection.snapshot.Snapshot;
@@ -181,12 +180,10 @@ final class StudentTurn {
 
     /// A tombstone is a record, too.
     private static Optional<Action.Send> sending(Action action) {
-        return switch (action) {
-            case Action.Send send -> Optional.of(send);
-            case Action.DeleteKey(String producer, String key) ->
-                    Optional.of(new Action.Send(producer, 1, LessonProducer.AS_PLANNED, key, ""));
-            default -> Optional.empty();
-        };
+        if (action instanceof Action.DeleteKey(String producer, String key)) {
+            return Optional.of(new Action.Send(producer, 1, LessonProducer.AS_PLANNED, key, ""));
+        }
+        return action instanceof Action.Send send ? Optional.of(send) : Optional.empty();
     }
 
     /// What an action changes; empty if it can't contradict another action.
@@ -196,26 +193,6 @@ final class StudentTurn {
                     template.fault() instanceof Fault.OfNode fault
                             ? Optional.of(new Subject.OfNode(fault.node()))
                             : Optional.empty();
-            case Action.StartProducer(var plan) -> Optional.of(new Subject.OfClient(plan.name()));
-            case Action.StartConsumer(var plan) -> Optional.of(new Subject.OfClient(plan.name()));
-            case Action.StopClient(String client) -> Optional.of(new Subject.OfClient(client));
-            case Action.CrashClient(String client) -> Optional.of(new Subject.OfClient(client));
-            case Action.PauseClient(String client) -> Optional.of(new Subject.OfClient(client));
-            case Action.ResumeClient(String client) -> Optional.of(new Subject.OfClient(client));
-            case Action.Acknowledge(String consumer, var _) ->
-                    Optional.of(new Subject.OfClient(consumer));
-            case Action.Transact(String producer, var _) ->
-                    Optional.of(new Subject.OfClient(producer));
-            case Action.CreateTopic(var topic) -> Optional.of(new Subject.OfTopic(topic.name()));
-            case Action.RemoveBroker(int broker) -> Optional.of(new Subject.OfNode(broker));
-            case Action.DeleteGroup(String group) -> Optional.of(new Subject.OfGroup(group));
-            case Action.DeleteTopic(String topic) -> Optional.of(new Subject.OfTopic(topic));
-            case Action.CreatePartitions(String topic, int _, var _) ->
-                    Optional.of(new Subject.OfTopic(topic));
-            case Action.SetOffsets(var offsets) ->
-                    Optional.of(new Subject.OfGroup(offsets.group()));
-            case Action.Reassign(var id, var _) -> ofPartition(id);
-            case Action.Elect(var id, boolean _) -> ofPartition(id);
             case Action.Unawaited(var request) -> subject(request);
             case Action.Configure _,
                     Action.SendRecord _,
@@ -230,10 +207,8 @@ final class StudentTurn {
                     Action.Command _,
                     Action.Time _ ->
                     Optional.empty();
+            case Action.OfClient _, Action.Administrative _ ->
+                    Optional.of(action.subjects().getFirst());
         };
-    }
-
-    private static Optional<Subject> ofPartition(TopicPartition id) {
-        return Optional.of(new Subject.OfPartition(id.topic(), id.partition()));
     }
 }

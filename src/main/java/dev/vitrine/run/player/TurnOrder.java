@@ -34,7 +34,16 @@ final class TurnOrder {
             // Members of a share group get records in the order in which they ask.
             case Action.Acknowledge done -> done;
             case Action.StartConsumer(var plan) when plan.isShared() -> plan;
-            default -> action.getClass();
+            case Action.Administrative _,
+                    Action.Unawaited _,
+                    Action.OfClient _,
+                    Action.OfTable _,
+                    Action.OfProgram _,
+                    Action.Settle _,
+                    Action.AddBroker _,
+                    Action.Command _,
+                    Action.Time _ ->
+                    action.getClass();
         };
     }
 }

@@ -68,15 +68,7 @@ public record ClusterPlan(
         List<Action> next = new ArrayList<>(actions);
         Map<String, String> all = new TreeMap<>(settings);
         switch (action) {
-            case Action.StartProducer _, Action.StartConsumer _ -> {
-                if (isOfUser || next.stream().noneMatch(action::equals)) {
-                    forget(next, action.startedClient());
-                    next.add(action);
-                }
-            }
-            case Action.StopClient(String name) -> forget(next, name);
-            case Action.PauseClient _ when !next.contains(action) -> next.add(action);
-            case Action.ResumeClient(String name) -> next.remove(new Action.PauseClient(name));
+            case Action.OfClient it -> follow(it, isOfUser, next);
             case Action.RemoveBroker(int id) ->
                     next.removeIf(each ->
                             each instanceof Action.Configure old
@@ -88,7 +80,16 @@ public record ClusterPlan(
                                     ? new Action.StartProducer(set.in(plan))
                                     : each);
             case Action.Configure set when set.restartsBrokers() -> configure(set, next, all);
-            default -> {}
+            // The data folder has their effects, or these end with the process.
+            case Action.Administrative _,
+                    Action.Unawaited _,
+                    Action.OfTable _,
+                    Action.OfProgram _,
+                    Action.Settle _,
+                    Action.AddBroker _,
+                    Action.Command _,
+                    Action.Break _,
+                    Action.Time _ -> {}
         }
         return new ClusterPlan(
                 brokers,
@@ -99,6 +100,26 @@ public record ClusterPlan(
                 List.copyOf(next),
                 isChanged || (isOfUser && !(action instanceof Action.Time)),
                 ordinals);
+    }
+
+    private static void follow(Action.OfClient action, boolean isOfUser, List<Action> actions) {
+        Action pause = new Action.PauseClient(action.client());
+        switch (action.effect()) {
+            case STARTS -> {
+                if (isOfUser || !actions.contains(action)) {
+                    forget(actions, action.client());
+                    actions.add(action);
+                }
+            }
+            case STOPS -> forget(actions, action.client());
+            case PAUSES -> {
+                if (!actions.contains(pause)) {
+                    actions.add(pause);
+                }
+            }
+            case RESUMES -> actions.remove(pause);
+            case CRASHES, NONE -> {}
+        }
     }
 
     private static void forget(List<Action> actions, String client) {

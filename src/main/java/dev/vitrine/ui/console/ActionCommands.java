@@ -110,7 +110,7 @@ final class ActionCommands {
                     serve(say("A program closes its producer, and creates a new one."), action);
             case Action.Configure change -> configure(change);
             case Action.SendRecord send -> send(send);
-            case Action.Acknowledge _ -> serve(say("A program calls %s.", "acknowledge()"), action);
+
             case Action.SetUser _ -> serve(say("An operator runs %s.", "kafka-configs"), action);
             case Action.SetAcl(AclRule acl, boolean exists) -> acl(acl, exists);
             case Action.StartProducer(ProducerPlan plan) when !plan.login().equals(Login.NONE) ->
@@ -123,26 +123,10 @@ final class ActionCommands {
             case Action.StartConsumer(ConsumerPlan plan) when plan.isStreams() ->
                     serve(say("A program calls %s.", "KafkaStreams.start()"), action);
             case Action.StartConsumer(ConsumerPlan plan) -> consume(plan);
-            case Action.StopClient _ ->
-                    serve(say("A program closes its client. Ctrl+C stops a tool."), action);
-            case Action.CrashClient _ ->
-                    serve(say("The process of the program is killed."), action);
-            case Action.PauseClient _, Action.ResumeClient _ ->
-                    serve(
-                            say(
-                                    "A consumer calls pause() or resume(). A producer stops or goes"
-                                            + " on sending."),
-                            action);
-            case Action.Send _, Action.DeleteKey _ ->
-                    serve(
-                            say(
-                                    "A program calls send(). kafka-console-producer sends each line"
-                                            + " that you type."),
-                            action);
+            case Action.OfRunningClient it -> serve(it.inProgram(), action);
             case Action.OfTable _ ->
                     serve(say("A program uses its database. Kafka has no part in it."), action);
-            case Action.Transact transact ->
-                    serve(say("A program calls %s.", transact.call().method() + "()"), action);
+
             case Action.AddBroker _ ->
                     serve(
                             say(

@@ -98,6 +98,8 @@ final class TextsTest {
         Map<String, String> texts = new LinkedHashMap<>();
         for (String folder :
                 List.of(
+                        "lesson/Action.java",
+                        "lesson/FaultWords.java",
                         "lesson/challenge",
                         "lesson/edit",
                         "lesson/expression",

@@ -1,12 +1,6 @@
 package dev.vitrine.picture.frames.parts;
 
-import static dev.vitrine.support.text.Texts.say;
-
-import dev.vitrine.cluster.workload.NewOffsets;
-import dev.vitrine.cluster.workload.NewOffsets.Position;
 import dev.vitrine.lesson.Action;
-import dev.vitrine.lesson.ShownNames;
-import dev.vitrine.model.fault.Fault;
 import dev.vitrine.picture.scene.Pulsing;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.scene.TurnControl;
@@ -23,7 +17,6 @@ import dev.vitrine.picture.shapes.Tint;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /// Draws a button with words for each action of the student's turn that no card has a button for:
 /// partitions, settings, other faults. They are below the brokers, so that no card moves for them.
@@ -55,7 +48,7 @@ public final class TurnButtons {
         double width = -GAP;
         for (int i = 0; i < turn.size(); i++) {
             if (isHere(turn.get(i), scene, own)) {
-                String text = text(turn.get(i), scene.options().names());
+                String text = turn.get(i).button(scene.options().names());
                 texts.put(i, text);
                 width += width(drawing, text) + GAP;
             }
@@ -93,19 +86,7 @@ public final class TurnButtons {
     /// Whether neither a broker's nor a client's card has a button for it.
     private static boolean isHere(Action action, StageScene scene, OnCards own) {
         return switch (action) {
-            case Action.StartProducer _,
-                    Action.StartConsumer _,
-                    Action.StopClient _,
-                    Action.CrashClient _,
-                    Action.PauseClient _,
-                    Action.ResumeClient _,
-                    Action.Send _,
-                    Action.DeleteKey _,
-                    Action.OfProgram _,
-                    Action.Settle _,
-                    Action.Acknowledge _,
-                    Action.Transact _ ->
-                    false;
+            case Action.OfClient _, Action.OfProgram _, Action.Settle _ -> false;
             case Action.OfTable _ -> true;
             case Action.Administrative _,
                     Action.Unawaited _,
@@ -121,71 +102,6 @@ public final class TurnButtons {
 
     private static double width(DrawingBuilder drawing, String text) {
         return Math.ceil(drawing.width(text, TextStyle.STRONG)) + 2 * PADDING;
-    }
-
-    public static String text(Action action, ShownNames names) {
-        return switch (action) {
-            case Action.CreatePartitions(String topic, int partitions, var _) ->
-                    say("Give %s %s partitions", topic, partitions);
-            case Action.Configure(var _, String setting, String value) when value != null ->
-                    say("Set %s to %s", setting, value);
-            case Action.Configure(var _, String setting, var _) ->
-                    say("Set %s to its default", setting);
-            case Action.Break _ when TurnControl.fault(action) instanceof Fault.Stop(int node) ->
-                    say("Stop broker %s cleanly", node);
-            case Action.Break _
-                    when TurnControl.fault(action) instanceof Fault.Fail fail
-                            && fail.times() != 0 ->
-                    say("Inject %s", fail.error());
-            case Action.SetUser(String user, boolean exists) ->
-                    say(exists ? "Create user %s" : "Delete user %s", user);
-            case Action.SetAcl(var acl, boolean exists) ->
-                    say(exists ? "Add the ACL: %s" : "Remove the ACL: %s", say(acl.message()));
-            case Action.Insert insert -> say("Write to %s", String.join(" + ", insert.tables()));
-            case Action.AddBroker _ -> say("Add a broker");
-            case Action.RemoveBroker(int broker) -> say("Remove broker %s", broker);
-            case Action.DeleteGroup(String group) -> say("Delete the group %s", group);
-            case Action.Command run -> say("Run the command %s", run.command().tool().script());
-            case Action.SendRecord(var record) -> say("Send a record to %s", record.topic());
-            case Action.Reassign(var partition, List<Integer> replicas) ->
-                    say(
-                            "Move %s to brokers %s",
-                            partition,
-                            replicas.stream()
-                                    .map(String::valueOf)
-                                    .collect(Collectors.joining(", ")));
-            case Action.Elect(var partition, boolean unclean) ->
-                    say(
-                            unclean
-                                    ? "Elect any leader for %s"
-                                    : "Elect the preferred leader of %s",
-                            partition);
-            case Action.SetOffsets(NewOffsets offsets) ->
-                    switch (offsets.position()) {
-                        case Position.Beginning() ->
-                                say(
-                                        "Set %s to the beginning of %s",
-                                        names.of(offsets.group()), offsets.place());
-                        case Position.End() ->
-                                say(
-                                        "Set %s to the end of %s",
-                                        names.of(offsets.group()), offsets.place());
-                        case Position.Time(var time) ->
-                                say(
-                                        "Set %s to %s UTC in %s",
-                                        names.of(offsets.group()),
-                                        time.timeOfDay(),
-                                        offsets.place());
-                        case Position.At(long offset) ->
-                                say(
-                                        "Set %s to offset %s of %s",
-                                        names.of(offsets.group()), offset, offsets.place());
-                    };
-            default -> {
-                String text = action.text();
-                yield Character.toUpperCase(text.charAt(0)) + text.substring(1);
-            }
-        };
     }
 
     private static void draw(
@@ -204,8 +120,7 @@ public final class TurnButtons {
         boolean breaks =
                 action instanceof Action.Break
                         || action instanceof Action.DeleteTopic
-                        || action instanceof Action.StopClient
-                        || action instanceof Action.CrashClient;
+                        || !action.endedClient().isEmpty();
         Pulsing.Effect effect = breaks ? Pulsing.Effect.STOPS : Pulsing.Effect.STARTS;
         drawing.add(
                 new DrawnElement(

@@ -24,7 +24,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Makes a step of each thing that the user did. A step acts, lets the producers send, and waits
@@ -60,7 +59,11 @@ final class DraftSteps {
         List<Done> all = session.actions();
         int from = (int) all.stream().takeWhile(DraftSteps::setsUp).count();
         setUp.addAll(repeated(all.subList(0, from)));
-        addStep(List.of(), from == 0 ? session.fromMs() : all.get(from - 1).atMs(), beforeMs(from));
+        addStep(
+                "",
+                List.of(),
+                from == 0 ? session.fromMs() : all.get(from - 1).atMs(),
+                beforeMs(from));
         while (from < all.size()) {
             int to = from + 1;
             // While time is paused, all actions have the same time.
@@ -68,7 +71,11 @@ final class DraftSteps {
                     && (all.get(to).follows() || all.get(to).atMs() == all.get(from).atMs())) {
                 to++;
             }
-            addStep(repeated(all.subList(from, to)), all.get(from).atMs(), beforeMs(to));
+            addStep(
+                    ActionSentence.of(session, from, to),
+                    repeated(all.subList(from, to)),
+                    all.get(from).atMs(),
+                    beforeMs(to));
             from = to;
         }
     }
@@ -107,22 +114,22 @@ final class DraftSteps {
     }
 
     private Action withoutRate(Action action) {
-        switch (action) {
-            case Action.StartProducer(var plan) -> {
-                rates.put(plan.name(), plan.recordsPerSecond());
-                paused.remove(plan.name());
-                return new Action.StartProducer(plan.withRecordsPerSecond(0));
+        if (action instanceof Action.OfClient it) {
+            switch (it.effect()) {
+                case STOPS, CRASHES -> rates.remove(it.client());
+                case PAUSES -> paused.add(it.client());
+                case STARTS, RESUMES -> paused.remove(it.client());
+                case NONE -> {}
             }
-            case Action.StopClient(String name) -> rates.remove(name);
-            case Action.CrashClient(String name) -> rates.remove(name);
-            case Action.PauseClient(String name) -> paused.add(name);
-            case Action.ResumeClient(String name) -> paused.remove(name);
-            default -> {}
+        }
+        if (action instanceof Action.StartProducer(var plan)) {
+            rates.put(plan.name(), plan.recordsPerSecond());
+            return new Action.StartProducer(plan.withRecordsPerSecond(0));
         }
         return action;
     }
 
-    private void addStep(List<Action> own, long atMs, long untilMs) {
+    private void addStep(String sentence, List<Action> own, long atMs, long untilMs) {
         Snapshot after = session.past().apply(untilMs);
         Action settle =
                 new Action.Settle(
@@ -140,10 +147,8 @@ final class DraftSteps {
         actions.add(settle);
         if (!own.isEmpty() || !sends.isEmpty()) {
             add(
-                    Stream.of(own, sends)
-                            .filter(each -> !each.isEmpty())
-                            .map(each -> ActionSentence.of(each, after))
-                            .collect(Collectors.joining(" ")),
+                    ((own.isEmpty() ? "" : sentence) + " " + ActionSentence.of(sends, after))
+                            .strip(),
                     actions,
                     deletions(own, atMs, after),
                     sentences(atMs, untilMs),

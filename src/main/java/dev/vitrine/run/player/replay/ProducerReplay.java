@@ -88,21 +88,28 @@ final class ProducerReplay {
                 : List.of(start);
     }
 
-    void pause(String producer) {
-        paused.add(producer);
-    }
-
-    void resume(String producer) {
-        paused.remove(producer);
-    }
-
-    /// Stops a producer after it has sent the records of the first run.
-    List<Action> stop(String producer, Snapshot after) {
-        List<Action> actions = new ArrayList<>(sends(after));
-        running.remove(producer);
-        paused.remove(producer);
-        actions.add(new Action.StopClient(producer));
-        return actions;
+    /// What repeats an action on a running producer. It ends only after it has sent the records of
+    /// the first run.
+    List<Action> follow(Action.OfClient action, Snapshot after) {
+        String producer = action.client();
+        return switch (action.effect()) {
+            case PAUSES -> {
+                paused.add(producer);
+                yield List.of();
+            }
+            case RESUMES -> {
+                paused.remove(producer);
+                yield List.of();
+            }
+            case STOPS, CRASHES -> {
+                List<Action> actions = new ArrayList<>(sends(after));
+                running.remove(producer);
+                paused.remove(producer);
+                actions.add(action);
+                yield actions;
+            }
+            case STARTS, NONE -> List.of(action);
+        };
     }
 
     List<Action> delete(Action.DeleteKey deletion) {

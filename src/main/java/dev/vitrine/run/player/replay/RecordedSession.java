@@ -20,9 +20,14 @@ import java.util.function.LongFunction;
 /// A part of a run in which the user has acted.
 ///
 /// @param past returns the state of the run at a time
+/// @param earlier the actions before this part
 /// @param actions those of this part, in order
 public record RecordedSession(
-        List<Done> actions, long fromMs, long untilMs, LongFunction<Snapshot> past) {
+        List<Done> earlier,
+        List<Done> actions,
+        long fromMs,
+        long untilMs,
+        LongFunction<Snapshot> past) {
     /// The requests of outside clients whose effects no [TopicReplay] finds.
     private static final List<String> UNSEEN =
             List.of(
@@ -43,9 +48,13 @@ public record RecordedSession(
         if (log.fullAtMs() <= untilMs) {
             throw new UserFacingException(say("These are too many actions for one lesson."));
         }
+        List<Done> all = log.actionsUntil(untilMs);
+        List<Done> earlier =
+                all.stream().takeWhile(each -> each.scripted() && each.atMs() <= fromMs).toList();
         return new RecordedSession(
-                log.actionsUntil(untilMs).stream()
-                        .dropWhile(each -> each.scripted() && each.atMs() <= fromMs)
+                earlier,
+                all.stream()
+                        .skip(earlier.size())
                         .filter(each -> !(each.action() instanceof Action.Time))
                         .toList(),
                 fromMs,

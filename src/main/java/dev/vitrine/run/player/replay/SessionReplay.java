@@ -159,18 +159,10 @@ public final class SessionReplay {
         return switch (action) {
             case Action.Send send when !send.isAsPlanned() -> producers.send(send);
             case Action.Send _, Action.Time _ -> List.of();
-            case Action.PauseClient(String client) when producers.has(client) -> {
-                producers.pause(client);
-                yield List.of();
-            }
-            case Action.ResumeClient(String client) when producers.has(client) -> {
-                producers.resume(client);
-                yield List.of();
-            }
             case Action.StartProducer(ProducerPlan plan) -> producers.start(plan);
-            case Action.StopClient(String client) when producers.has(client) ->
-                    producers.stop(client, after);
+
             case Action.DeleteKey deletion -> producers.delete(deletion);
+            case Action.OfClient it when producers.has(it.client()) -> producers.follow(it, after);
             case Action.Break(FaultTemplate template) -> {
                 Fault fault = template.fault();
                 isHolding =
@@ -178,7 +170,15 @@ public final class SessionReplay {
                                 || (isHolding && !(fault instanceof Fault.Release));
                 yield List.of(action);
             }
-            default -> List.of(action);
+            case Action.Administrative _,
+                    Action.Unawaited _,
+                    Action.OfClient _,
+                    Action.OfTable _,
+                    Action.OfProgram _,
+                    Action.Settle _,
+                    Action.AddBroker _,
+                    Action.Command _ ->
+                    List.of(action);
         };
     }
 

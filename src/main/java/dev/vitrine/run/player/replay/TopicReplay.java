@@ -6,6 +6,7 @@ import dev.vitrine.lesson.Lesson.TopicPlan;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.model.projection.snapshot.Snapshot.TopicView;
+import dev.vitrine.model.projection.snapshot.Subject;
 
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -17,6 +18,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 
 /// The topics of a replayed run. They get their replicas on the same brokers. What the console, an
 /// outside program or Kafka itself did to them becomes an action.
@@ -73,24 +75,31 @@ final class TopicReplay {
                 known.remove(topic);
                 yield List.of(action);
             }
-            case Action.StartProducer(var plan) ->
-                    afterTopics(List.of(plan.topic()), action, atMs, endMs);
-            case Action.StartConsumer(var plan) -> afterTopics(plan.topics(), action, atMs, endMs);
-            case Action.SendRecord(var record) ->
-                    afterTopics(List.of(record.topic()), action, atMs, endMs);
-            default -> List.of(action);
+            case Action.OfClient _, Action.SendRecord _ -> afterTopics(action, atMs, endMs);
+            case Action.Administrative _,
+                    Action.Unawaited _,
+                    Action.OfTable _,
+                    Action.OfProgram _,
+                    Action.Settle _,
+                    Action.AddBroker _,
+                    Action.Command _,
+                    Action.Break _,
+                    Action.Time _ ->
+                    List.of(action);
         };
     }
 
     /// Kafka would create the topics of a client on any brokers.
-    private List<Action> afterTopics(List<String> topics, Action start, long atMs, long endMs) {
+    private List<Action> afterTopics(Action action, long atMs, long endMs) {
         List<Action> actions = new ArrayList<>();
-        topics.stream()
+        action.subjects().stream()
+                .flatMap(each ->
+                        each instanceof Subject.OfTopic it ? Stream.of(it.topic()) : Stream.empty())
                 .filter(name -> !known.containsKey(name))
                 .flatMap(name -> first(name, 1, atMs, endMs).stream())
                 .filter(made -> !made.internal())
                 .forEach(made -> actions.add(creation(made, made.configs())));
-        actions.add(start);
+        actions.add(action);
         return actions;
     }
 
@@ -185,14 +194,13 @@ final class TopicReplay {
     }
 
     private static boolean explains(Action action, Action change) {
-        return switch (action) {
-            case Action.CreatePartitions more ->
-                    change instanceof Action.CreatePartitions same
-                            && same.topic().equals(more.topic())
-                            && same.partitions() == more.partitions();
-            case Action.RemoveBroker _ ->
-                    change instanceof Action.Reassign || change instanceof Action.Elect;
-            default -> action.equals(change);
-        };
+        if (action instanceof Action.CreatePartitions more) {
+            return change instanceof Action.CreatePartitions same
+                    && same.topic().equals(more.topic())
+                    && same.partitions() == more.partitions();
+        }
+        return action instanceof Action.RemoveBroker
+                ? change instanceof Action.Reassign || change instanceof Action.Elect
+                : action.equals(change);
     }
 }

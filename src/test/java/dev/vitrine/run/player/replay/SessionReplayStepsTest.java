@@ -12,6 +12,7 @@ import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Lesson.TopicPlan;
+import dev.vitrine.lesson.Lesson.Topology;
 import dev.vitrine.lesson.SettingChange;
 import dev.vitrine.lesson.SideBySide;
 import dev.vitrine.model.fault.Fault;
@@ -354,5 +355,18 @@ final class SessionReplayStepsTest {
                 .as("Kafka creates a topic that a client asks for, but anywhere")
                 .extracting(Action::text)
                 .containsExactly("create topic orders", "start producer shop on orders, acks=all");
+    }
+
+    @Test
+    void aProducerThatCrashedIsNotResumedAtTheEnd() {
+        ActionLog done = new ActionLog();
+        ProducerPlan shop = ProducerPlan.of("shop", "orders").withRecordsPerSecond(1);
+        done.add(new ActionLog.Done(100, new Action.StartProducer(shop), false));
+        done.add(new ActionLog.Done(200, new Action.CrashClient("shop"), false));
+
+        SessionReplay replay =
+                SessionReplay.of(Topology.ofBrokers(3, Map.of()), done, 300, _ -> Snapshot.EMPTY);
+
+        assertThat(replay.lesson().actions()).endsWith(new Action.CrashClient("shop"));
     }
 }

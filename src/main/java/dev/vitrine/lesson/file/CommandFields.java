@@ -1,17 +1,45 @@
 package dev.vitrine.lesson.file;
 
+import static dev.vitrine.lesson.file.ObjectSchema.field;
+import static dev.vitrine.lesson.file.ObjectSchema.object;
+import static dev.vitrine.lesson.file.ObjectSchema.required;
+
 import dev.vitrine.cluster.tools.Tool;
 import dev.vitrine.cluster.tools.ToolCommand;
 import dev.vitrine.cluster.tools.ToolException;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.expression.SymbolTable;
+import dev.vitrine.lesson.file.ObjectSchema.Kind.Bool;
+import dev.vitrine.lesson.file.ObjectSchema.Kind.Items;
+import dev.vitrine.lesson.file.ObjectSchema.Kind.Text;
 
 import java.util.List;
 import java.util.Optional;
 
-/// Reads an action that runs one of Kafka's tools. Nothing runs while it is read.
-final class CommandReader {
-    private CommandReader() {}
+/// Describes, reads and writes an action that runs one of Kafka's tools. Nothing runs while it is
+/// read.
+final class CommandFields {
+    private static final int INPUT_LINES_MAX = 100;
+
+    static final ObjectSchema COMMAND =
+            object(
+                    "command",
+                    "a command",
+                    required(
+                            "run",
+                            new Text(),
+                            "One of Kafka's tools with its options, without --bootstrap-server:"
+                                    + " kafka-topics --describe --topic orders."),
+                    field(
+                            "input",
+                            new Items(new Text(), 1, INPUT_LINES_MAX),
+                            "The lines that kafka-console-producer reads."),
+                    field(
+                            "mayFail",
+                            new Bool(),
+                            "The lesson goes on if the tool ends with an error."));
+
+    private CommandFields() {}
 
     /// @param symbols gets the topic and the group that the command creates
     static Action.Command read(SchemaFields fields, SymbolTable symbols) {
@@ -49,5 +77,11 @@ final class CommandReader {
                             .orElse(1);
             symbols.partitions().merge(topic.get(), partitions, Math::max);
         }
+    }
+
+    static void write(FieldWriter json, Action.Command run) {
+        json.put("run", run.command().text());
+        json.put("input", run.input());
+        json.put("mayFail", run.mayFail());
     }
 }

@@ -10,7 +10,7 @@ import dev.vitrine.lesson.json.LessonFileException;
 
 import org.junit.jupiter.api.Test;
 
-final class CommandReaderTest {
+final class CommandFieldsTest {
     private final SymbolTable symbols = SymbolTable.of(3, 0);
 
     private Action read(String fields) {
