@@ -2,17 +2,14 @@ package dev.vitrine.ui;
 
 import static dev.vitrine.support.text.Texts.say;
 
-import dev.vitrine.model.fault.Fault;
 import dev.vitrine.model.projection.snapshot.FrameTraffic.Held;
 import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.shapes.RecordHighlight;
-import dev.vitrine.ui.action.FaultActions;
 import dev.vitrine.ui.action.StageMenu;
 import dev.vitrine.ui.action.TimeActions;
 import dev.vitrine.ui.common.Notifications;
 import dev.vitrine.ui.model.WindowModel;
-import dev.vitrine.ui.panel.FaultForms;
 import dev.vitrine.ui.run.CurrentSession;
 import dev.vitrine.ui.run.RunIncidents;
 import dev.vitrine.ui.run.TimeTravel;
@@ -22,7 +19,6 @@ record KeyActions(
         WindowModel model,
         CurrentSession current,
         StageMenu menu,
-        FaultActions faults,
         NewsActions news,
         TimeActions time,
         TimeTravel travel,
@@ -63,11 +59,8 @@ record KeyActions(
     @Override
     public void toggleDisk() {
         NodeView node = model.snapshot().node(model.selectedNode());
-        if (node == null || node.faults().diskNeedsMending()) {
-            menu.runOnSelected("repair");
-        } else {
-            faults.apply(new Fault.SlowDisk(node.id(), FaultForms.SLOW_DISK_MS));
-        }
+        menu.runOnSelected(
+                node == null || node.faults().diskNeedsMending() ? "repair" : "slow-writes");
     }
 
     @Override
@@ -76,7 +69,7 @@ record KeyActions(
         if (frame == null) {
             notifications.info(say("No frame is held."));
         } else {
-            faults.apply(new Fault.DeliverFrame(frame.frame()));
+            menu.run(new Subject.OfFrame(frame.frame()), "deliver");
         }
     }
 

@@ -230,7 +230,7 @@ public final class VitrineWindow implements AutoCloseable {
                         regions.frame(),
                         actions,
                         current,
-                        faults::press,
+                        stageMenu::press,
                         tabs::createPictures,
                         glossary(stages),
                         notifications::cover);
@@ -356,7 +356,7 @@ public final class VitrineWindow implements AutoCloseable {
         panels.sides().onChange(sides::choose);
         panels.sides().onOneCluster(sides::keepLeft);
         tabs.logs().setActions(records);
-        tabs.drawer().setOnAction(faults::press);
+        tabs.drawer().setOnAction(stageMenu::press);
         tabs.drawer().setOnMoment(line -> incidents.goTo(line.atMs(), line.about()));
         layout.onOpen(challenges::refresh);
         layout.onExplore(lecture::end);
@@ -437,7 +437,6 @@ public final class VitrineWindow implements AutoCloseable {
                         view.model(),
                         current,
                         stageMenu,
-                        faults,
                         news,
                         time,
                         view.travel(),

@@ -15,6 +15,8 @@ import dev.vitrine.run.saved.ClusterFile;
 import dev.vitrine.run.saved.KeptClusters;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.draw.DrawingView;
+import dev.vitrine.ui.offer.Offer;
+import dev.vitrine.ui.offer.Offers;
 import dev.vitrine.ui.run.Session;
 
 import javafx.scene.Node;
@@ -149,6 +151,45 @@ final class TasksJourneyTest {
         long end = open.partition("orders", 0).logEnd();
         List.of(2, 3, 1).forEach(node -> onStage("restart-" + node));
         until("new orders", now -> now.underReplicated() == 0 && orders(0).highWatermark() > end);
+    }
+
+    @Test
+    void aBrokerIsEmptiedAndANewOneGetsItsShare() {
+        assertThat(refusal(1, "move-all")).startsWith("Each running broker has a replica of");
+        assertThat(refusal(1, "give-share")).isEqualTo("It already has its share.");
+        List<List<Integer>> before = replicas(open.shown());
+        open.click("#addBroker");
+        until("broker 4 can take replicas", now -> offer(now, 1, "move-all").isPossible());
+        assertThat(refusal(4, "move-all")).isEqualTo("It has no replicas.");
+
+        open.offer("broker-1", "replicas", "move-all");
+        until(
+                "broker 1 is empty",
+                now -> replicas(now).stream().noneMatch(each -> each.contains(1)));
+        open.click("#undo");
+        until("as before", now -> replicas(now).equals(before));
+
+        open.offer("broker-4", "replicas", "give-share");
+        until(
+                "its share",
+                now -> offer(now, 4, "give-share").refusal().equals("It already has its share."));
+        for (String topic : List.of("orders", "__consumer_offsets")) {
+            assertThat(open.shown().topic(topic).partitions())
+                    .filteredOn(each -> each.isr().contains(4))
+                    .hasSize(2);
+        }
+    }
+
+    private static List<List<Integer>> replicas(Snapshot now) {
+        return now.partitions().stream().map(PartitionView::replicas).toList();
+    }
+
+    private static Offer offer(Snapshot now, int broker, String id) {
+        return new Offers(now, null).find(new Subject.OfNode(broker), id).orElseThrow();
+    }
+
+    private String refusal(int broker, String id) {
+        return offer(open.shown(), broker, id).refusal();
     }
 
     @Test

@@ -8,10 +8,7 @@ import dev.vitrine.cluster.workload.Administrator;
 import dev.vitrine.cluster.workload.Administrator.Replicas;
 import dev.vitrine.model.fault.Fault;
 
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 
@@ -52,49 +49,31 @@ record BrokerRemoval(Cluster cluster, Administrator administrator, int broker) {
         cluster.removeBroker(broker);
     }
 
-    /// Each replica goes to the running broker with the fewest.
     private List<Replicas> moves(List<Replicas> all) {
-        Map<Integer, Integer> loads = new TreeMap<>();
-        cluster.nodes().stream()
-                .filter(node ->
-                        node.role().isBroker()
-                                && node.node() != broker
-                                && node.state() == NodeStatus.State.RUNNING)
-                .forEach(node -> loads.put(node.node(), 0));
-        all.forEach(each ->
-                each.brokers()
-                        .forEach(node -> loads.computeIfPresent(node, (_, load) -> load + 1)));
-        List<Replicas> moves = new ArrayList<>();
-        for (Replicas each : all) {
-            if (!each.brokers().contains(broker)) {
-                continue;
-            }
-            String name = each.topic() + "-" + each.partition();
-            if (!each.hasLeader()) {
-                throw new ClusterException(
-                        "broker " + broker + " cannot be removed while " + name + " has no leader");
-            }
-            int next =
-                    loads.entrySet().stream()
-                            .filter(load -> !each.brokers().contains(load.getKey()))
-                            .min(Map.Entry.comparingByValue())
-                            .orElseThrow(() ->
-                                    new ClusterException(
-                                            "no other running broker can take the replica of "
-                                                    + name
-                                                    + " from broker "
-                                                    + broker))
-                            .getKey();
-            loads.merge(next, 1, Integer::sum);
-            moves.add(
-                    new Replicas(
-                            each.topic(),
-                            each.partition(),
-                            each.brokers().stream()
-                                    .map(node -> node == broker ? next : node)
-                                    .toList(),
-                            true));
-        }
-        return moves;
+        ReplicaMoves plan =
+                new ReplicaMoves(
+                        all,
+                        cluster.nodes().stream()
+                                .filter(node ->
+                                        node.role().isBroker()
+                                                && node.state() == NodeStatus.State.RUNNING)
+                                .map(NodeStatus::node)
+                                .toList());
+        plan.stuckOn(broker)
+                .ifPresent(stuck -> {
+                    String name = stuck.topic() + "-" + stuck.partition();
+                    throw new ClusterException(
+                            stuck.hasLeader()
+                                    ? "no other running broker can take the replica of "
+                                            + name
+                                            + " from broker "
+                                            + broker
+                                    : "broker "
+                                            + broker
+                                            + " cannot be removed while "
+                                            + name
+                                            + " has no leader");
+                });
+        return plan.off(broker);
     }
 }

@@ -7,7 +7,6 @@ import dev.vitrine.cluster.live.NodeStatus;
 import dev.vitrine.model.fault.Fault;
 import dev.vitrine.model.fault.FaultDescription;
 import dev.vitrine.model.fault.Links;
-import dev.vitrine.picture.shapes.DrawingAction;
 import dev.vitrine.support.text.Message;
 import dev.vitrine.ui.run.CurrentSession;
 import dev.vitrine.ui.run.Session;
@@ -44,7 +43,7 @@ public record FaultActions(CurrentSession current) {
         } else {
             step = new Undo.Step(say(description.undone()), back(fault));
         }
-        current.command(name, now -> faults.forEach(now::apply), step);
+        current.command(name, now -> now.applyTogether(faults), step);
     }
 
     private static FaultDescription describe(Fault fault) {
@@ -118,24 +117,6 @@ public record FaultActions(CurrentSession current) {
             }
         }
         List<Fault> left = session.cluster().faults();
-        for (Fault fault : wanted) {
-            if (!left.contains(fault)) {
-                session.apply(fault);
-            }
-        }
-    }
-
-    /// Runs a button on a broker's card.
-    public void press(DrawingAction action) {
-        int node = action.node();
-        apply(
-                switch (action.verb()) {
-                    case KILL -> new Fault.Kill(node, false);
-                    case PAUSE -> new Fault.Pause(node);
-                    case RESUME -> new Fault.Resume(node);
-                    case RESTART -> new Fault.Restart(node);
-                    case MORE, TURN, ANSWER ->
-                            throw new IllegalStateException(action.verb() + " is no fault");
-                });
+        session.applyTogether(wanted.stream().filter(each -> !left.contains(each)).toList());
     }
 }

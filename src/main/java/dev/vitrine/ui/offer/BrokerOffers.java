@@ -37,7 +37,12 @@ record BrokerOffers(Snapshot now, NodeView node) {
                                 Offer.of("clock", say("Clock…"), Page.CLOCK))));
         all.add(Offer.of("disk", say("Disk"), disk()));
         if (node.broker()) {
-            all.add(leadAgain());
+            all.add(lead());
+            all.add(
+                    Offer.of(
+                            "replicas",
+                            say("Replicas"),
+                            new BrokerReplicaOffers(now, node.id()).all()));
             all.add(
                     Offer.of(
                                     "remove",
@@ -125,6 +130,10 @@ record BrokerOffers(Snapshot now, NodeView node) {
                         .flatMap(each -> Stream.ofNullable(each.log(id)))
                         .anyMatch(log -> log.logEndOffset() > log.logStartOffset());
         return List.of(
+                Offer.of(
+                        "slow-writes",
+                        say("Slow: %s ms per write", Offers.SLOW_DISK_MS),
+                        new Fault.SlowDisk(id, Offers.SLOW_DISK_MS)),
                 Offer.of("slow", say("Slow…"), Page.SLOW_DISK),
                 Offer.of("fill", say("Fill"), new Fault.FullDisk(id))
                         .unless(faults.diskFull(), say("It is already full.")),
@@ -144,7 +153,7 @@ record BrokerOffers(Snapshot now, NodeView node) {
                         .unless(node.isUp(), say("It is running. Kill or stop it first.")));
     }
 
-    private Offer leadAgain() {
+    private Offer lead() {
         List<Change> elections =
                 now.partitionsOfUsers().stream()
                         .filter(each ->
@@ -156,7 +165,7 @@ record BrokerOffers(Snapshot now, NodeView node) {
                         .toList();
         return Offer.of(
                         "lead-again",
-                        say("Let it lead again"),
+                        say("Let it lead"),
                         Change.of(
                                 elections.stream().flatMap(it -> it.actions().stream()).toList(),
                                 elections.stream().flatMap(it -> it.back().stream()).toList()))

@@ -26,6 +26,9 @@ import java.util.stream.Stream;
 ///
 /// @param run has the settings of Vitrine's clients; null while no running cluster is shown
 public record Offers(Snapshot now, @Nullable LiveRun run) {
+    /// How long a write to a slow disk takes, unless the user chooses another time.
+    public static final int SLOW_DISK_MS = 50;
+
     public List<Offer> of(Subject thing) {
         List<Offer> all = new ArrayList<>(now.isWatched() ? ofWatched(thing) : own(thing));
         if (!(thing instanceof Subject.OfFrame)) {

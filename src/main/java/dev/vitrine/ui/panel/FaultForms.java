@@ -14,6 +14,7 @@ import dev.vitrine.model.projection.snapshot.Snapshot.TopicView;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.words.FrameText;
 import dev.vitrine.ui.model.WindowModel;
+import dev.vitrine.ui.offer.Offers;
 
 import javafx.scene.Node;
 
@@ -28,9 +29,6 @@ import java.util.function.Supplier;
 /// The small forms for faults that need input.
 public final class FaultForms {
     private static final int FRAME_DELAY_MS = 1_000;
-
-    /// Enough to see it, and not too much for the cluster.
-    public static final int SLOW_DISK_MS = 50;
 
     private final AddPopovers popovers;
     private final WindowModel model;
@@ -88,7 +86,7 @@ public final class FaultForms {
         int now = node.faults().slowDiskMs();
         AddForm form = new AddForm("slow-disk", say("Disk of %s", nameOf(node)), say("Slow down"));
         NumberField ms = new NumberField();
-        ms.offer(1, Fault.DELAY_MS_MAX, now > 0 ? now : SLOW_DISK_MS);
+        ms.offer(1, Fault.DELAY_MS_MAX, now > 0 ? now : Offers.SLOW_DISK_MS);
         form.add("ms", say("Time per write, ms"), ms);
         ask(button, form, () -> new Fault.SlowDisk(node.id(), ms.getValue()));
     }

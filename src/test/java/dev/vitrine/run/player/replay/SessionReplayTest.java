@@ -28,9 +28,12 @@ import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.model.projection.snapshot.Snapshot.Produced;
+import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.run.LiveRun;
+import dev.vitrine.run.action.UserRequest;
 import dev.vitrine.run.player.Audience;
 import dev.vitrine.run.player.Player;
+import dev.vitrine.ui.offer.Offers;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -382,6 +385,39 @@ final class SessionReplayTest {
                         .hasSize(led);
             }
         }
+    }
+
+    @Test
+    void anEmptiedBrokerIsOneStepOfASavedLesson() throws InterruptedException {
+        try (Run run = new Run(FREE_PLAY)) {
+            run.perform(topic(3));
+            run.await(now -> isLed(now, 3));
+            run.perform(new Action.StartConsumer(ConsumerPlan.of("cook", "kitchen", "orders")));
+            run.await(now -> now.hasMembers("kitchen"));
+            run.perform(new Action.AddBroker());
+            long readyMs = run.await(now -> !emptying(now).isEmpty());
+            UserRequest.run(() -> emptying(run.at(readyMs)).forEach(run::perform));
+            long untilMs =
+                    run.await(now ->
+                            now.partitions().stream()
+                                    .noneMatch(each -> each.replicas().contains(1)));
+
+            Lesson lesson = LessonReader.read("what-i-did.json", run.transcript(untilMs));
+
+            List<Lesson.Step> steps = lesson.chapters().getFirst().steps();
+            assertThat(steps)
+                    .extracting(Lesson.Step::narration)
+                    .endsWith("We add a broker.", "We move all replicas off broker 1.");
+            assertThat(steps.getLast().actions())
+                    .anyMatch(each -> each.text().startsWith("move __consumer_offsets-0"));
+        }
+    }
+
+    private static List<Action> emptying(Snapshot now) {
+        return new Offers(now, null)
+                .find(new Subject.OfNode(1), "move-all")
+                .orElseThrow()
+                .actions();
     }
 
     /// The consumer has read everything before it crashes. So the lag after that is known. When the
