@@ -52,7 +52,7 @@ final class NewsActions implements NewsBar.Actions {
     private final Region pastFrame = new Region();
     private @Nullable Headline headline;
     private @Nullable Remedy remedy;
-    private @Nullable Findings remedyOf;
+    private @Nullable List<Object> remedyOf;
 
     NewsActions(
             RunView view,
@@ -101,12 +101,12 @@ final class NewsActions implements NewsBar.Actions {
                                         && !each.equals(said))
                         .count());
         String time = time();
-        if (start != null || !time.isEmpty()) {
+        if (headline == null || !time.isEmpty()) {
             remedy = null;
             remedyOf = null;
-        } else if (!found.equals(remedyOf)) {
-            remedyOf = found;
-            remedy = Remedy.of(said, found, offers.offers()).orElse(null);
+        } else if (!List.of(found, headline.text()).equals(remedyOf)) {
+            remedyOf = List.of(found, headline.text());
+            remedy = Remedy.of(headline, found, offers.offers()).orElse(null);
         }
         String action = remedy == null ? "" : remedy.text();
         pastFrame.setVisible(!time.isEmpty() && !view.travel().isOver());
@@ -217,6 +217,8 @@ final class NewsActions implements NewsBar.Actions {
             tabs.askWhy(headline.news().seq());
         } else if (headline.action() != null) {
             tabs.askWhy(headline.action().seq());
+        } else if (headline.effect() != null) {
+            ask(headline.effect().subjects().getFirst());
         }
     }
 

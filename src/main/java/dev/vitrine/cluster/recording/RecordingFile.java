@@ -56,7 +56,9 @@ public final class RecordingFile {
     /// - 15: a poll can be throttled, or find no controller
     /// - 16: has `OrdinalsRestored`, a producer's pending records by partition, and whether it is
     ///   paused
-    static final int VERSION = 16;
+    /// - 17: has `ActionBegan`, `ActionEnded`, `ClusterContinued`, and the offsets that a consumer
+    ///   read
+    static final int VERSION = 17;
 
     /// The oldest version that can be read: the first release.
     static final int OLDEST = 3;

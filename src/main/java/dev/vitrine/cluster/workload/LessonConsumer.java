@@ -62,6 +62,7 @@ public final class LessonConsumer extends ReadingClient {
     private final ConsumerPlan plan;
     private final String run;
     private final Ledger ledger;
+    private final ProgressEvents progressEvents;
     private final ConsumerHistory history;
     private final Clock clock;
     private final Consumer<Event> events;
@@ -73,6 +74,9 @@ public final class LessonConsumer extends ReadingClient {
 
     /// Null for a consumer that writes nothing.
     private final @Nullable PipelineOutput output;
+
+    /// Null if it takes the records as they come.
+    private final @Nullable PartitionTurns turns;
 
     private final Progress progress;
     private volatile boolean ended;
@@ -100,10 +104,12 @@ public final class LessonConsumer extends ReadingClient {
             Ledger ledger,
             ConsumerHistory history,
             Clock clock,
-            Consumer<Event> events) {
+            Consumer<Event> events,
+            boolean isRepeatable) {
         this.plan = plan;
         this.run = run;
         this.ledger = ledger;
+        this.progressEvents = new ProgressEvents(plan, ledger);
         this.history = history;
         this.clock = clock;
         this.events = events;
@@ -121,6 +127,10 @@ public final class LessonConsumer extends ReadingClient {
             events.accept(new Event.ClientStopped(Event.OUTSIDE, clock.nowMs(), plan.name(), why));
             throw ClientSettings.rejected("consumer", plan.name(), e);
         }
+        this.turns =
+                isRepeatable && PartitionTurns.suits(plan)
+                        ? new PartitionTurns(kafka, plan, clock)
+                        : null;
         this.failed = new FailedRecords(plan, history, bootstrap, clock, events);
         this.output =
                 plan.output().topic().isEmpty()
@@ -266,7 +276,10 @@ public final class LessonConsumer extends ReadingClient {
 
     private void pollOnce() {
         try {
-            ConsumerRecords<byte[], byte[]> polled = kafka.poll(POLL);
+            ConsumerRecords<byte[], byte[]> polled =
+                    turns == null || !kafka.paused().isEmpty()
+                            ? kafka.poll(POLL)
+                            : turns.poll(POLL);
             boolean mayWork =
                     plan.commit() != Commit.BEFORE_PROCESSING || polled.isEmpty() || commit();
             Map<TopicPartition, Long> left = new HashMap<>();
@@ -332,7 +345,8 @@ public final class LessonConsumer extends ReadingClient {
     private boolean process(ConsumerRecord<byte[], byte[]> record) {
         boolean stuck = done == plan.stuckAfter();
         boolean takesTime = stuck || plan.processingMs() > 0;
-        if (takesTime && !waitUntil(stuck ? Long.MAX_VALUE : clock.nowMs() + plan.processingMs())) {
+        long fromMs = turns == null ? clock.nowMs() : turns.beganAtMs();
+        if (takesTime && !waitUntil(stuck ? Long.MAX_VALUE : fromMs + plan.processingMs())) {
             return false;
         }
         if (failed.has(record)) {
@@ -395,8 +409,13 @@ public final class LessonConsumer extends ReadingClient {
         }
         while (!crashing) {
             try {
+                Map<TopicPartition, OffsetAndMetadata> own =
+                        turns == null ? Map.of() : turns.processed();
                 if (stopping) {
+                    giveBack();
                     kafka.commitSync(CLOSE);
+                } else if (!own.isEmpty()) {
+                    kafka.commitSync(own);
                 } else {
                     kafka.commitSync();
                 }
@@ -417,6 +436,12 @@ public final class LessonConsumer extends ReadingClient {
             }
         }
         return false;
+    }
+
+    private void giveBack() {
+        if (turns != null) {
+            turns.giveBack();
+        }
     }
 
     private Map<String, List<Integer>> assignment() {
@@ -457,6 +482,7 @@ public final class LessonConsumer extends ReadingClient {
         }
 
         private void emit(Event.RebalanceStep step, Collection<TopicPartition> partitions) {
+            giveBack();
             // Kafka forgets the paused state of revoked partitions.
             reportedPaused = Map.of();
             if (!partitions.isEmpty() && !crashing) {
@@ -519,6 +545,7 @@ public final class LessonConsumer extends ReadingClient {
 
     private void pauseOrResume() {
         if (pausing) {
+            giveBack();
             kafka.pause(kafka.assignment());
         } else {
             kafka.resume(kafka.paused());
@@ -546,14 +573,7 @@ public final class LessonConsumer extends ReadingClient {
     }
 
     private void emit(Report reported) {
-        events.accept(
-                new Event.ConsumerProgressed(
-                        Event.OUTSIDE,
-                        clock.nowMs(),
-                        plan.name(),
-                        reported.totals().records(),
-                        reported.totals().duplicates(),
-                        reported.assignment()));
+        events.accept(progressEvents.next(clock.nowMs(), reported.assignment()));
     }
 
     /// Stops the consumer. It has one second to commit and to leave its group. Blocks until it has

@@ -40,6 +40,7 @@ final class LessonShareConsumer extends ReadingClient {
     private final ConsumerPlan plan;
     private final String run;
     private final Ledger ledger;
+    private final ProgressEvents progressEvents;
     private final ConsumerHistory history;
     private final Clock clock;
     private final Consumer<Event> events;
@@ -67,6 +68,7 @@ final class LessonShareConsumer extends ReadingClient {
         this.plan = plan;
         this.run = run;
         this.ledger = ledger;
+        this.progressEvents = new ProgressEvents(plan, ledger);
         this.history = history;
         this.clock = clock;
         this.events = events;
@@ -167,15 +169,8 @@ final class LessonShareConsumer extends ReadingClient {
 
     private void count(ConsumerRecord<byte[], byte[]> record) {
         accepted++;
-        Ledger.Consumed totals = countRead(record, run, ledger, history);
-        events.accept(
-                new Event.ConsumerProgressed(
-                        Event.OUTSIDE,
-                        clock.nowMs(),
-                        plan.name(),
-                        totals.records(),
-                        totals.duplicates(),
-                        Map.of()));
+        countRead(record, run, ledger, history);
+        events.accept(progressEvents.next(clock.nowMs(), Map.of()));
     }
 
     /// Acknowledges the record that it holds, or else the next one that it gets.

@@ -31,9 +31,7 @@ public abstract sealed class ReadingClient
     abstract boolean isStopped();
 
     /// Enters a processed record into the ledger and the history.
-    ///
-    /// @return the consumer's new totals
-    final Ledger.Consumed countRead(
+    final void countRead(
             ConsumerRecord<byte[], byte[]> record,
             String run,
             Ledger ledger,
@@ -45,6 +43,5 @@ public abstract sealed class ReadingClient
                 plan.name(), plan.group(), id, record.topic(), record.partition(), record.offset());
         Ledger.Consumed totals = ledger.consumed(plan.name());
         history.add(plan.name(), record, id, totals, totals.duplicates() > duplicates);
-        return totals;
     }
 }

@@ -25,6 +25,7 @@ final class StreamsReports {
     private final ConsumerPlan plan;
     private final String run;
     private final Ledger ledger;
+    private final ProgressEvents progressEvents;
     private final ConsumerHistory history;
     private final Clock clock;
     private final java.util.function.Consumer<Event> events;
@@ -43,6 +44,7 @@ final class StreamsReports {
         this.plan = plan;
         this.run = run;
         this.ledger = ledger;
+        this.progressEvents = new ProgressEvents(plan, ledger);
         this.history = history;
         this.clock = clock;
         this.events = events;
@@ -78,15 +80,7 @@ final class StreamsReports {
             Ledger.Consumed totals = ledger.consumed(name);
             history.add(name, each, id, totals, totals.duplicates() > duplicates);
         }
-        Ledger.Consumed totals = ledger.consumed(name);
-        events.accept(
-                new Event.ConsumerProgressed(
-                        Event.OUTSIDE,
-                        clock.nowMs(),
-                        name,
-                        totals.records(),
-                        totals.duplicates(),
-                        LessonConsumer.byTopic(now)));
+        events.accept(progressEvents.next(clock.nowMs(), LessonConsumer.byTopic(now)));
     }
 
     private void rebalanced(

@@ -39,6 +39,7 @@ public final class Workload implements AutoCloseable {
     private final Clock clock;
     private final Consumer<Event> events;
     private final Ledger ledger;
+    private volatile boolean isRepeatable;
     private final Database database;
     private final ConsumerHistory history;
     private final Administrator administrator;
@@ -180,7 +181,13 @@ public final class Workload implements AutoCloseable {
         }
         return plan.isShared()
                 ? new LessonShareConsumer(plan, brokers, run, ledger, history, clock, events)
-                : new LessonConsumer(plan, brokers, run, ledger, history, clock, events);
+                : new LessonConsumer(
+                        plan, brokers, run, ledger, history, clock, events, isRepeatable);
+    }
+
+    /// Whether consumers that start from now on use [PartitionTurns], if they can.
+    public void setRepeatable(boolean now) {
+        isRepeatable = now;
     }
 
     private Bootstrap bootstrapOf(Login login) {

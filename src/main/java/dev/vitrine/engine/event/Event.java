@@ -4,6 +4,7 @@ import dev.vitrine.support.text.Message;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -1101,6 +1102,28 @@ public sealed interface Event {
     /// @param name of the client, group, topic or partition; empty for none
     record UserActed(int node, long atMs, UserAction action, String name) implements Event {}
 
+    /// A user has made a request. One click can run several actions.
+    record ActionBegan(int node, long atMs) implements Event {}
+
+    /// All actions of that request have run.
+    ///
+    /// @param target the node that it was about; [#OUTSIDE] for none
+    /// @param name of the client, group, topic or setting that it was about; empty for none
+    record ActionEnded(int node, long atMs, ActionKind kind, int target, String name)
+            implements Event {}
+
+    /// A kept or saved cluster goes on.
+    record ClusterContinued(int node, long atMs, LastRun lastRun) implements Event {}
+
+    /// The state at the end of a run that a data folder does not bring back.
+    ///
+    /// @param down the brokers that did not work
+    /// @param hadFaults of links, disks or clocks
+    /// @param leaders by the names of the partitions
+    record LastRun(List<Integer> down, boolean hadFaults, Map<String, Integer> leaders) {
+        public static final LastRun UNKNOWN = new LastRun(List.of(), false, Collections.emptyMap());
+    }
+
     /// A kept cluster goes on. Its topics and groups get the ordinals that they had, which give
     /// them their places and colours.
     ///
@@ -1212,14 +1235,37 @@ public sealed interface Event {
     }
 
     /// Totals of a consumer's own results.
+    ///
+    /// @param readTwice how often its group has got a record again; without a group, the consumer
+    /// @param reads what it has processed since its last report
     record ConsumerProgressed(
             int node,
             long atMs,
             String client,
             long consumed,
             long duplicates,
-            Map<String, List<Integer>> assignment)
-            implements Event {}
+            Map<String, List<Integer>> assignment,
+            long readTwice,
+            List<ReadOffsets> reads)
+            implements Event {
+        /// Recordings up to version 16 have no reads.
+        public ConsumerProgressed {
+            reads = Objects.requireNonNullElse(reads, List.of());
+        }
+
+        public ConsumerProgressed(
+                int node,
+                long atMs,
+                String client,
+                long consumed,
+                long duplicates,
+                Map<String, List<Integer>> assignment) {
+            this(node, atMs, client, consumed, duplicates, assignment, 0, List.of());
+        }
+    }
+
+    /// @param to exclusive
+    record ReadOffsets(String topic, int partition, long from, long to) {}
 
     /// What a consumer's own listener heard of its partitions, which its group learns later or
     /// never.

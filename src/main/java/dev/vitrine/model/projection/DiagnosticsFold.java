@@ -15,7 +15,9 @@ import dev.vitrine.model.projection.metric.MetricsFold;
 import dev.vitrine.model.projection.snapshot.Copyable;
 import dev.vitrine.model.projection.snapshot.Diagnostics;
 import dev.vitrine.model.projection.snapshot.InvariantResult;
+import dev.vitrine.model.projection.snapshot.LastAction;
 import dev.vitrine.model.projection.snapshot.Observation;
+import dev.vitrine.model.projection.snapshot.RecordTotals;
 import dev.vitrine.model.projection.snapshot.Rights;
 import dev.vitrine.model.projection.snapshot.Snapshot.Controller;
 import dev.vitrine.model.projection.snapshot.Snapshot.GroupView;
@@ -101,7 +103,12 @@ final class DiagnosticsFold implements Copyable {
 
     @SuppressWarnings("ReferenceEquality") // An unchanged part is the same object.
     Diagnostics view(
-            Controller controller, Rights rights, List<Usage.Refused> refusals, long nowMs) {
+            Controller controller,
+            Rights rights,
+            List<Usage.Refused> refusals,
+            RecordTotals totals,
+            @Nullable LastAction lastAction,
+            long nowMs) {
         Diagnostics now =
                 new Diagnostics(
                         quorum.view(),
@@ -114,8 +121,12 @@ final class DiagnosticsFold implements Copyable {
                         creation.view(),
                         List.copyOf(tables.values()),
                         usage.view(refusals, settings.ofBrokers(), nowMs),
-                        observation);
+                        observation,
+                        totals,
+                        lastAction);
         if (now.observation() != view.observation()
+                || now.totals() != view.totals()
+                || now.lastAction() != view.lastAction()
                 || now.quorum() != view.quorum()
                 || now.changes() != view.changes()
                 || now.rights() != view.rights()

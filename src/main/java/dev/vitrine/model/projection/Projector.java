@@ -11,8 +11,10 @@ import dev.vitrine.model.projection.fold.ClientsFold;
 import dev.vitrine.model.projection.fold.DeliveriesFold;
 import dev.vitrine.model.projection.fold.FrameTrafficFold;
 import dev.vitrine.model.projection.fold.GroupsFold;
+import dev.vitrine.model.projection.fold.LastActionFold;
 import dev.vitrine.model.projection.fold.MessagesFold;
 import dev.vitrine.model.projection.fold.NodesFold;
+import dev.vitrine.model.projection.fold.RecordTotalsFold;
 import dev.vitrine.model.projection.fold.RightsFold;
 import dev.vitrine.model.projection.fold.TopicUsesFold;
 import dev.vitrine.model.projection.fold.TopicsFold;
@@ -63,6 +65,8 @@ public final class Projector implements Copyable {
     private final DiagnosticsFold diagnostics =
             new DiagnosticsFold(topics, groups, usage, activity);
     private final ClientMetadataFold clientMetadata = new ClientMetadataFold(topics, groups);
+    private final RecordTotalsFold totals = new RecordTotalsFold(topics, groups, usage);
+    private final LastActionFold actions = new LastActionFold();
     private final RefusalsFold refusals = new RefusalsFold();
     private @Nullable Refusal newestRefusal;
     private long atMs;
@@ -100,6 +104,9 @@ public final class Projector implements Copyable {
         if (!groups.isOutdated(emitted)) {
             event = names.named(emitted, this::known);
             usage.apply(event);
+            if (isForPictures) {
+                totals.apply(event);
+            }
             fold(event);
             rights.apply(event);
         }
@@ -307,6 +314,9 @@ public final class Projector implements Copyable {
                 clientMetadata.started(e);
             }
             case Event.UserActed e -> {}
+            case Event.ActionBegan e -> actions.began(snapshot());
+            case Event.ActionEnded e -> actions.ended(e);
+            case Event.ClusterContinued e -> actions.continued(e, snapshot());
             case Event.OrdinalsRestored e -> {
                 topics.restoreOrdinals(e.topics());
                 runs.restoreOrdinals(e.groups());
@@ -394,7 +404,13 @@ public final class Projector implements Copyable {
                 messages.isSampled(atMs),
                 messages.timeline(nodes.lives()),
                 traffic.view(),
-                diagnostics.view(nodes.controller(), rights.view(), refusals.view(atMs), atMs));
+                diagnostics.view(
+                        nodes.controller(),
+                        rights.view(),
+                        refusals.view(atMs),
+                        totals.view(),
+                        actions.view(),
+                        atMs));
     }
 
     /// The named partitions that exist.

@@ -4,6 +4,7 @@ import dev.vitrine.cluster.live.ClusterConfig;
 import dev.vitrine.cluster.workload.Administrator.Owner;
 import dev.vitrine.engine.config.BrokerSettings;
 import dev.vitrine.engine.config.Secrets;
+import dev.vitrine.engine.event.Event;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Topology;
@@ -30,7 +31,8 @@ public record ClusterPlan(
         TimingPreset timings,
         List<Action> actions,
         boolean isChanged,
-        Ordinals ordinals) {
+        Ordinals ordinals,
+        Event.LastRun lastRun) {
     public static ClusterPlan of(Topology topology, TimingPreset timings) {
         Map<String, String> settings = new TreeMap<>(topology.settings());
         settings.keySet().removeIf(Secrets::isSecret);
@@ -42,7 +44,8 @@ public record ClusterPlan(
                 timings,
                 List.of(),
                 false,
-                Ordinals.NONE);
+                Ordinals.NONE,
+                Event.LastRun.UNKNOWN);
     }
 
     /// The cluster, without ports and without a folder.
@@ -99,7 +102,8 @@ public record ClusterPlan(
                 timings,
                 List.copyOf(next),
                 isChanged || (isOfUser && !(action instanceof Action.Time)),
-                ordinals);
+                ordinals,
+                lastRun);
     }
 
     private static void follow(Action.OfClient action, boolean isOfUser, List<Action> actions) {
@@ -147,10 +151,10 @@ public record ClusterPlan(
 
     public ClusterPlan changed() {
         return new ClusterPlan(
-                brokers, controllers, racks, settings, timings, actions, true, ordinals);
+                brokers, controllers, racks, settings, timings, actions, true, ordinals, lastRun);
     }
 
-    /// With the places and colours that things have in a snapshot.
+    /// With the places and colours, the leaders and the faults of a snapshot.
     public ClusterPlan orderedAs(Snapshot now) {
         return new ClusterPlan(
                 brokers,
@@ -160,6 +164,21 @@ public record ClusterPlan(
                 timings,
                 actions,
                 isChanged,
-                ordinals.with(now));
+                ordinals.with(now),
+                lastRunOf(now));
+    }
+
+    private static Event.LastRun lastRunOf(Snapshot now) {
+        Map<String, Integer> leaders = new TreeMap<>();
+        now.partitionsOfUsers().forEach(each -> leaders.put(each.id().toString(), each.leader()));
+        return new Event.LastRun(
+                now.nodes().stream()
+                        .filter(each -> each.broker() && each.state() != Snapshot.NodeState.RUNNING)
+                        .map(Snapshot.NodeView::id)
+                        .toList(),
+                !now.diagnostics().obstacles().linkFaults().isEmpty()
+                        || now.nodes().stream()
+                                .anyMatch(each -> !each.faults().lasting().isEmpty()),
+                leaders);
     }
 }

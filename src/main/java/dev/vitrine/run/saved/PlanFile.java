@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import dev.vitrine.cluster.live.Cluster;
 import dev.vitrine.cluster.live.ClusterException;
+import dev.vitrine.engine.event.Event;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.lesson.expression.SymbolTable;
@@ -33,6 +34,10 @@ final class PlanFile {
     static final int VERSION = 1;
     static final int BYTES_MAX = 10_000_000;
     private static final int ORDINAL_MAX = 1_000_000;
+
+    /// So many fit into one line of a recording, also with the longest names.
+    private static final int LEADERS_MAX = 3_000;
+
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private PlanFile() {}
@@ -49,6 +54,10 @@ final class PlanFile {
         json.putObject("ordinals")
                 .putPOJO("topics", plan.ordinals().topics())
                 .putPOJO("groups", plan.ordinals().groups());
+        json.putObject("lastRun")
+                .putPOJO("down", plan.lastRun().down())
+                .put("hadFaults", plan.lastRun().hadFaults())
+                .putPOJO("leaders", plan.lastRun().leaders());
         ArrayNode actions = json.putArray("actions");
         for (Action each : plan.actions()) {
             actions.add(JSON.readTree(LessonWriter.line(each)));
@@ -102,7 +111,8 @@ final class PlanFile {
                 TimingPreset.called(json.required("timings").asText()),
                 List.copyOf(actions),
                 json.path("changed").asBoolean(true),
-                new Ordinals(ordinals(json, "topics"), ordinals(json, "groups")));
+                new Ordinals(ordinals(json, "topics"), ordinals(json, "groups")),
+                lastRun(json.path("lastRun")));
     }
 
     /// Older files have none. A wrong one is left out, because it only decides a colour.
@@ -116,6 +126,23 @@ final class PlanFile {
                     }
                 });
         return all;
+    }
+
+    /// Older files have none. It only decides a sentence.
+    private static Event.LastRun lastRun(JsonNode json) {
+        Map<String, Integer> leaders = new TreeMap<>();
+        json.path("leaders")
+                .propertyStream()
+                .limit(LEADERS_MAX)
+                .forEach(each -> leaders.put(each.getKey(), each.getValue().asInt()));
+        return new Event.LastRun(
+                json.path("down")
+                        .valueStream()
+                        .limit(Cluster.NODES_MAX)
+                        .map(JsonNode::asInt)
+                        .toList(),
+                json.path("hadFaults").asBoolean(),
+                leaders);
     }
 
     private static int nodes(JsonNode json, String field) {

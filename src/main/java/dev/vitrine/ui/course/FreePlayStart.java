@@ -71,6 +71,11 @@ record FreePlayStart(ClusterSetup setup, Consumer<String> warn) {
                                         ordinals.topics(),
                                         ordinals.groups()));
                     }
+                    hub.publish(
+                            new Event.ClusterContinued(
+                                    Event.OUTSIDE,
+                                    started.cluster().clock().nowMs(),
+                                    plan.lastRun()));
                     return started;
                 });
     }

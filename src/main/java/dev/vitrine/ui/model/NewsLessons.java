@@ -3,6 +3,7 @@ package dev.vitrine.ui.model;
 import dev.vitrine.model.projection.finding.Finding;
 import dev.vitrine.model.projection.news.Headline;
 import dev.vitrine.model.projection.news.News;
+import dev.vitrine.model.projection.outcome.RecordEffect;
 import dev.vitrine.model.projection.snapshot.ChangeEffect;
 
 /// The lesson that teaches what a sentence tells.
@@ -13,6 +14,10 @@ public final class NewsLessons {
     public static String idFor(Headline headline) {
         Finding finding = headline.finding();
         News news = headline.news();
+        if (headline.effect() instanceof RecordEffect records
+                && !records.kind().lesson().isEmpty()) {
+            return records.kind().lesson();
+        }
         if (finding != null) {
             return finding.kind().lesson();
         }

@@ -6,30 +6,57 @@ import static dev.vitrine.support.text.Texts.say;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.model.projection.finding.Finding;
 import dev.vitrine.model.projection.finding.Findings;
+import dev.vitrine.model.projection.news.Headline;
+import dev.vitrine.model.projection.outcome.Effect;
+import dev.vitrine.model.projection.outcome.Purpose;
+import dev.vitrine.model.projection.outcome.RecordEffect;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.model.projection.snapshot.Subject;
-
-import org.jspecify.annotations.Nullable;
 
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The offer that usually ends a finding.
+/// The offer that usually ends a finding, or the harm of an action.
 ///
 /// @param text names the thing too
 public record Remedy(Subject thing, String id, String text) {
-    /// For the finding that is said. Without one it is for a broker that could lead again.
-    public static Optional<Remedy> of(@Nullable Finding said, Findings all, Offers offers) {
-        return (said == null
-                        ? all.all().stream().filter(each -> each.kind() == Finding.Kind.NOT_LEADING)
-                        : Stream.of(said))
-                .flatMap(each -> candidates(each, offers))
+    /// For what the sentences say, and for nothing else.
+    public static Optional<Remedy> of(Headline said, Findings all, Offers offers) {
+        Stream<Finding> told =
+                Stream.concat(
+                        Stream.ofNullable(said.finding()),
+                        all.all().stream()
+                                .filter(each ->
+                                        each.kind() == Finding.Kind.NOT_LEADING
+                                                && said.tellsGainOf(each.about())));
+        return Stream.concat(
+                        Stream.ofNullable(said.effect()).flatMap(each -> candidates(each, offers)),
+                        told.flatMap(each -> candidates(each, offers)))
                 .filter(each ->
                         offers.find(each.thing, each.id).filter(Offer::isPossible).isPresent())
                 .findFirst();
+    }
+
+    private static Stream<Remedy> candidates(Effect effect, Offers offers) {
+        List<Subject> about = effect.subjects();
+        return switch (effect) {
+            case Purpose purpose when purpose.kind() == Purpose.Kind.STILL_DOWN ->
+                    each(about, "restart", english("Restart %s"), offers);
+            case RecordEffect records
+                    when records.kind() == RecordEffect.Kind.DELETED_UNREAD
+                            || records.kind() == RecordEffect.Kind.LAG_GREW ->
+                    Stream.concat(
+                            each(about, "resume", english("Resume %s"), offers),
+                            each(
+                                    slowestFirst(about, offers),
+                                    "faster",
+                                    english("Make %s faster"),
+                                    offers));
+            case Purpose _, RecordEffect _ -> Stream.empty();
+        };
     }
 
     private static Stream<Remedy> candidates(Finding finding, Offers offers) {
@@ -51,7 +78,7 @@ public record Remedy(Subject thing, String id, String text) {
                             stoppedCopies(offers.now()));
             case CUT_OFF, WRITES_TO_FORMER_LEADER ->
                     each(nodes, "reconnect", english("Reconnect %s"), offers);
-            case NOT_LEADING -> each(about, "lead-again", english("Let %s lead again"), offers);
+            case NOT_LEADING -> each(about, "lead-again", english("Let %s lead"), offers);
             case NEW_PARTITIONS_EMPTY -> each(about, "restart", english("Restart %s"), offers);
             case PAUSED -> each(about, "resume", english("Resume %s"), offers);
             case LAG_GROWS ->

@@ -241,6 +241,8 @@ final class DiagnosticsElementsTest {
                         none.topicCreation(),
                         List.of(),
                         none.usage(),
+                        null,
+                        none.totals(),
                         null));
     }
 

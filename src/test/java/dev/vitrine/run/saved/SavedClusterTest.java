@@ -7,6 +7,7 @@ import dev.vitrine.Released;
 import dev.vitrine.Sweep;
 import dev.vitrine.cluster.live.Cluster;
 import dev.vitrine.cluster.live.ClusterConfig;
+import dev.vitrine.engine.event.Event;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.TimingPreset;
 
@@ -80,7 +81,8 @@ final class SavedClusterTest {
                             TimingPreset.CLASSROOM,
                             List.of(),
                             true,
-                            Ordinals.NONE));
+                            Ordinals.NONE,
+                            Event.LastRun.UNKNOWN));
             kept.setWanted(true);
             return kept.folder();
         }

@@ -474,6 +474,15 @@ public final class Ledger {
         }
     }
 
+    /// How often a group has got a record again.
+    ///
+    /// @param group empty for a consumer without one
+    public long readTwice(String consumer, String group) {
+        synchronized (lock) {
+            return state.readTwice(consumer, group);
+        }
+    }
+
     /// The records of this lesson that a consumer read, in order; at most the last [#READS_MAX].
     public List<Read> reads(String consumer) {
         synchronized (lock) {

@@ -46,7 +46,9 @@ public final class LedgerState implements Copyable {
     private final Map<Reader, LatestReads> positions = new HashMap<>();
     private final Map<Line, ReadNumbers> readNumbers = new HashMap<>();
     private long allReads;
-    private long repeatedReads;
+
+    /// By group, or by consumer without one.
+    private final Map<String, Long> repeatedReads = new HashMap<>();
 
     /// The highest number of a record that was read.
     private final Map<Line, Long> newest = new HashMap<>();
@@ -193,8 +195,7 @@ public final class LedgerState implements Copyable {
 
     private void read(LedgerEntry.Read entry) {
         Reads mine = reads.computeIfAbsent(entry.consumer(), _ -> new Reads());
-        String whose =
-                entry.group().isEmpty() ? "consumer " + entry.consumer() : "group " + entry.group();
+        String whose = reader(entry.consumer(), entry.group());
         TopicPartition place = new TopicPartition(entry.topic(), entry.partition());
         mine.count(place, entry.offset());
         RecordId id = entry.id();
@@ -221,7 +222,7 @@ public final class LedgerState implements Copyable {
         }
         Line ofProducer = new Line(whose, id.producer(), true, null);
         if (!readNumbers.computeIfAbsent(ofProducer, _ -> new ReadNumbers()).add(id.number())) {
-            repeatedReads++;
+            repeatedReads.merge(whose, 1L, Long::sum);
         }
         // The entry's id is equal, but keeping it too would take twice the memory.
         if (mine.times.merge(fate.id(), 1, Integer::sum) > 1) {
@@ -307,6 +308,14 @@ public final class LedgerState implements Copyable {
         return mine == null ? List.of() : List.copyOf(mine.inOrder);
     }
 
+    long readTwice(String consumer, String group) {
+        return repeatedReads.getOrDefault(reader(consumer, group), 0L);
+    }
+
+    private static String reader(String consumer, String group) {
+        return group.isEmpty() ? "consumer " + consumer : "group " + group;
+    }
+
     List<ReadRun> readsSince(String consumer, long count) {
         Reads mine = reads.get(consumer);
         return mine == null ? List.of() : ReadRun.since(mine.runs, count);
@@ -360,7 +369,12 @@ public final class LedgerState implements Copyable {
             stored += each.stored();
             lost += produced.lost();
         }
-        return new Score(sent, stored, allReads, lost, repeatedReads);
+        return new Score(
+                sent,
+                stored,
+                allReads,
+                lost,
+                repeatedReads.values().stream().reduce(0L, Long::sum));
     }
 
     /// A copy of the current state.

@@ -81,6 +81,7 @@ public final class CausesFold implements Copyable {
                 ActionAnswers.add(e, changes);
                 transactions.acted(e);
             }
+            case Event.ClusterContinued _ -> groups.continued();
             case Event.ConsumerStopping e -> nodes.consumerStopping(e);
             case Event.ClientStopped e -> nodes.clientStopped(e);
             case Event.QuorumRoleTaken e -> quorum.roleTaken(e);

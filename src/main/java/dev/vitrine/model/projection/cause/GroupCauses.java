@@ -35,8 +35,18 @@ final class GroupCauses implements Copyable {
     /// Changes since the group's last step that need another assignment, the first [#CALLS_MAX].
     private final Map<String, List<Long>> calls = new TreeMap<>();
 
+    /// The ids of members that no coordinator of this run has admitted. They come from a data
+    /// folder.
+    private final Set<String> ofLastRun = new TreeSet<>();
+
+    private boolean isContinued;
+
     GroupCauses(ChangeLog changes) {
         this.changes = changes;
+    }
+
+    void continued() {
+        isContinued = true;
     }
 
     private boolean isOneTooMany(String group) {
@@ -91,6 +101,9 @@ final class GroupCauses implements Copyable {
                 e.why(),
                 changes.newest(new ChangeKey.ClientStopped(client)),
                 new ChangeKey.MembersChanged(e.group()));
+        if (ofLastRun.remove(e.memberId())) {
+            return;
+        }
         changes.effect(new ChangeEffect.MemberLeft(client, e.why()));
         calls(e.group());
         // If a client has several members, the events do not show which one sent a request.
@@ -149,6 +162,12 @@ final class GroupCauses implements Copyable {
         TreeSet<String> there = new TreeSet<>();
         for (Event.GroupMember member : e.members()) {
             there.add(member.memberId());
+            Map<String, String> known = members.computeIfAbsent(group, _ -> new TreeMap<>());
+            if (isContinued
+                    && !groups.containsKey(group)
+                    && known.putIfAbsent(member.memberId(), member.clientId()) == null) {
+                ofLastRun.add(member.memberId());
+            }
             joined(e.atMs(), group, member.memberId(), member.clientId());
         }
         members.computeIfAbsent(group, _ -> new TreeMap<>()).keySet().retainAll(there);

@@ -258,6 +258,24 @@ public final class GroupsFold implements Copyable {
         return known != null && known.lastChange != null;
     }
 
+    boolean hasMembers(String group) {
+        Group known = groups.get(group);
+        return known != null && !known.members.isEmpty();
+    }
+
+    /// The consumer groups that own a partition, or have committed an offset of it.
+    List<String> readersOf(TopicPartition id) {
+        return groups.values().stream()
+                .filter(each ->
+                        !each.isShared()
+                                && (each.committed.containsKey(id)
+                                        || each.members.stream()
+                                                .anyMatch(member ->
+                                                        member.assignment().contains(id))))
+                .map(each -> each.name)
+                .toList();
+    }
+
     private GroupHistoryFold past(String group, long atMs) {
         GroupHistoryFold known = pasts.remove(group);
         GroupHistoryFold past = known == null ? new GroupHistoryFold(atMs) : known;

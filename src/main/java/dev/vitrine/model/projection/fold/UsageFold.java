@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// Computes the [Usage]. It gets events in which each client has its own name.
 public final class UsageFold implements Copyable {
@@ -181,6 +182,13 @@ public final class UsageFold implements Copyable {
                 .filter(each -> each.group().equals(group))
                 .map(each -> each.view().readings().get(id))
                 .anyMatch(each -> each != null && each.position() >= offset);
+    }
+
+    /// The consumers of a group, also those that have left lately.
+    Stream<ClientActivity> consumersOf(String group) {
+        return clients.values().stream()
+                .filter(each -> each.group().equals(group))
+                .map(ClientActivityFold::view);
     }
 
     public Usage view(List<Usage.Refused> refusals, Map<String, String> settings, long nowMs) {

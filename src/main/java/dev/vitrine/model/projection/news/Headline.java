@@ -5,6 +5,8 @@ import dev.vitrine.model.projection.cause.CauseChain;
 import dev.vitrine.model.projection.finding.Finding;
 import dev.vitrine.model.projection.finding.Findings;
 import dev.vitrine.model.projection.news.News.Kind;
+import dev.vitrine.model.projection.outcome.ActionOutcome;
+import dev.vitrine.model.projection.outcome.Effect;
 import dev.vitrine.model.projection.snapshot.ChangeEffect;
 import dev.vitrine.model.projection.snapshot.ClusterChange;
 import dev.vitrine.model.projection.snapshot.Snapshot;
@@ -22,20 +24,24 @@ import java.util.stream.Collectors;
 
 /// The one or two sentences for a moment of the cluster. The first of these that exists is said:
 ///
-/// 1. what has come of an action of the last seconds;
-/// 2. the worst problem;
-/// 3. the latest news, remark or action. A storm of news is summed up.
+/// 1. the outcome of the last action, see [OutcomeHeadline];
+/// 2. the answer to an action of the last seconds;
+/// 3. the worst problem;
+/// 4. the latest news, remark or action. A storm of news is summed up.
 ///
 /// @param more the second sentence; may be empty
 /// @param news what the sentences tell first; null for none
 /// @param finding what the first sentence says; null if it is about a change
 /// @param action what the first sentence answers in its own words; otherwise null
+/// @param effect what the first sentence says if it tells an outcome. Then the news and the finding
+///   are those of the second sentence
 public record Headline(
         Message text,
         Message more,
         @Nullable News news,
         @Nullable Finding finding,
-        @Nullable ClusterChange action) {
+        @Nullable ClusterChange action,
+        @Nullable Effect effect) {
     /// How long an action comes before an older problem.
     public static final long ANSWER_MS = 6_000;
 
@@ -50,6 +56,15 @@ public record Headline(
 
     /// More news at once are a storm.
     private static final int SENTENCES_MAX = 2;
+
+    private Headline(
+            Message text,
+            Message more,
+            @Nullable News news,
+            @Nullable Finding finding,
+            @Nullable ClusterChange action) {
+        this(text, more, news, finding, action, null);
+    }
 
     public static Headline of(Finding finding) {
         return new Headline(finding.evidence(), finding.advice(), null, finding, null);
@@ -70,6 +85,16 @@ public record Headline(
     /// @param all the news of the snapshot, oldest first
     /// @return empty before anything has happened
     public static Optional<Headline> of(Snapshot now, List<News> all, Findings findings) {
+        Optional<Headline> latest = withoutOutcome(now, all, findings);
+        return ActionOutcome.of(now)
+                .flatMap(outcome ->
+                        new OutcomeHeadline(outcome, now, all, findings)
+                                .before(latest.orElse(null)))
+                .or(() -> latest);
+    }
+
+    private static Optional<Headline> withoutOutcome(
+            Snapshot now, List<News> all, Findings findings) {
         Optional<Headline> action = lastAction(now);
         long actedMs = action.map(Headline::atMs).orElse(0L);
         List<Finding> problems = findings.all().stream().filter(Finding::isProblem).toList();
@@ -114,11 +139,26 @@ public record Headline(
                         .orElse(of(worst)));
     }
 
-    /// When that happened or began which the first sentence is about.
+    /// When the finding began, or the news or the action happened.
     public long atMs() {
         return finding != null
                 ? finding.sinceMs()
                 : news != null ? news.atMs() : action != null ? action.atMs() : 0;
+    }
+
+    /// Whether a sentence names a broker as one that has got a replica, or is in sync again.
+    public boolean tellsGainOf(Subject broker) {
+        return (effect != null && effect.subjects().contains(broker))
+                || (news != null
+                        && broker instanceof Subject.OfNode(int id)
+                        && news.changes().stream()
+                                .anyMatch(each ->
+                                        each.effect() instanceof ChangeEffect.PartitionMoved moved
+                                                && moved.now().isr().contains(id)
+                                                && (!moved.before().isr().contains(id)
+                                                        || moved.before()
+                                                                .addingReplicas()
+                                                                .contains(id))));
     }
 
     private static Optional<Headline> lastAction(Snapshot now) {

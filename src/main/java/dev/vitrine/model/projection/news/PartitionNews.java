@@ -17,6 +17,9 @@ import java.util.function.IntFunction;
 
 /// The sentences on a partition: its leader, its in-sync replicas and its records.
 record PartitionNews(List<ClusterChange> all, ClusterChange change, TopicPartition id) {
+    /// How long the election of a controller delays a fencing while a majority runs.
+    private static final long ELECTION_MS_MAX = 6_000;
+
     /// Null for a change that is not about a partition.
     static @Nullable TopicPartition partitionOf(ClusterChange change) {
         return switch (change.about()) {
@@ -232,10 +235,19 @@ record PartitionNews(List<ClusterChange> all, ClusterChange change, TopicPartiti
                         : Reason.NONE;
         return switch (why) {
             case Reason.BrokerSessionTimedOut(long timeoutMs) ->
-                    Message.of("Broker %s was silent for %s s", broker, Draft.seconds(timeoutMs));
+                    Message.of(
+                            "Broker %s was silent for %s s",
+                            broker, Draft.seconds(silentMs(fencing, timeoutMs)));
             case Reason.FencingRequested _, Reason.BrokerStopping _ ->
                     Message.of("Broker %s began to shut down", broker);
             default -> Message.of("Broker %s left the cluster", broker);
         };
+    }
+
+    /// A new controller begins each session anew, so a broker may have been silent for much longer.
+    private long silentMs(@Nullable ClusterChange fencing, long timeoutMs) {
+        ClusterChange end = fencing == null ? null : CauseChain.find(all, fencing.cause());
+        long ms = end == null ? 0 : change.atMs() - end.atMs();
+        return ms > timeoutMs + ELECTION_MS_MAX ? ms / 1_000 * 1_000 : timeoutMs;
     }
 }

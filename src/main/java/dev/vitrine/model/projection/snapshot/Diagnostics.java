@@ -14,6 +14,7 @@ import java.util.List;
 ///   are over
 /// @param tables those in the databases of the clients, in the order of their creation
 /// @param observation null unless the cluster is watched from outside
+/// @param lastAction null before the user's first action, while one runs, and after one has failed
 public record Diagnostics(
         QuorumStatus quorum,
         List<ClusterChange> changes,
@@ -25,7 +26,9 @@ public record Diagnostics(
         TopicCreation topicCreation,
         List<Event.TableChanged> tables,
         Usage usage,
-        @Nullable Observation observation) {
+        @Nullable Observation observation,
+        RecordTotals totals,
+        @Nullable LastAction lastAction) {
     public static final Diagnostics EMPTY =
             new Diagnostics(
                     QuorumStatus.EMPTY,
@@ -38,6 +41,8 @@ public record Diagnostics(
                     TopicCreation.NONE,
                     List.of(),
                     Usage.NONE,
+                    null,
+                    RecordTotals.NONE,
                     null);
 
     public Diagnostics withTables(List<Event.TableChanged> others) {
@@ -52,7 +57,9 @@ public record Diagnostics(
                 topicCreation,
                 others,
                 usage,
-                observation);
+                observation,
+                totals,
+                lastAction);
     }
 
     /// How many invariants are violated.

@@ -506,6 +506,11 @@ public record Snapshot(
             return false;
         }
 
+        /// How many offsets are in both.
+        public long shared(Range other) {
+            return Math.max(0, Math.min(to, other.to) - Math.max(from, other.from));
+        }
+
         public boolean overlaps(Range other) {
             return Math.max(from, other.from) < Math.min(to, other.to);
         }

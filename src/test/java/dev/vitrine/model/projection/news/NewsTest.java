@@ -212,6 +212,36 @@ final class NewsTest extends EventsByHand {
     }
 
     @Test
+    void aBrokerThatDiedLongBeforeItsFencingWasSilentForAllThatTime() {
+        kill(3);
+        now += 35_000;
+        partition(List.of(1, 2), 1, 0, new Reason.BrokerFenced(3));
+        fence(3);
+        assertThat(text()).isEqualTo("Broker 3 was silent for 35 s, so it is no longer in sync.");
+    }
+
+    @Test
+    void aClusterThatIsBackSaysWhatDiffersAndNothingAboutOldMembers() {
+        emit(
+                new Event.ClusterContinued(
+                        Event.OUTSIDE,
+                        now,
+                        new Event.LastRun(List.of(1), true, Map.of("orders-0", 2))));
+        group("Stable", 4, "Old");
+        group("PreparingRebalance", 4, "Old", "Ann");
+        now += 4_500;
+        left("Old", new Reason.MemberSessionTimedOut(SESSION, 4_500));
+        assign(5, "Ann");
+        assertThat(headline())
+                .containsExactly(
+                        "Your cluster is back.",
+                        "Broker 1 runs again. All faults have ended. 1 partition has another"
+                                + " leader. The counts in the top bar start at zero.");
+        assertThat(new NewsFeed().of(projector.snapshot()))
+                .noneMatch(each -> each.text().toString().contains("Old"));
+    }
+
+    @Test
     void leaderChangesWithoutABrokerToBlame() {
         partition(ALL, 2, 1, new Reason.ElectionRequested(false));
         assertThat(text())
