@@ -59,6 +59,12 @@ final class TextsAreNotReadBackTest {
                     Map.entry("picture.frames.parts.Handle", "the id of an offer"),
                     Map.entry("ui.model.NewsLessons", "Kafka's names of errors"),
                     Map.entry("ui.model.StartingPoint", "its lists of names and dishes"),
+                    Map.entry(
+                            "model.projection.outcome.Purposes",
+                            "the names of a client's settings"),
+                    Map.entry(
+                            "run.player.replay.LessonFromSession",
+                            "the name of a partition, to make it a reference"),
                     Map.entry("model.projection.Keyframe", "names of the JDK's classes"),
                     Map.entry(
                             "model.projection.invariant.ClientInvariants",

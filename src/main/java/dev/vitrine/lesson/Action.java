@@ -430,6 +430,7 @@ public sealed interface Action {
     /// @param value the content of these records; empty for the producer's contents
     /// @param timestamp of these records; null for the time of sending
     /// @param topic empty for the producer's own
+    /// @param everyMs the time from one record to the next in a lesson's step; 0 for all at once
     record Send(
             String producer,
             int records,
@@ -437,10 +438,15 @@ public sealed interface Action {
             String key,
             String value,
             @Nullable UtcTime timestamp,
-            String topic)
+            String topic,
+            int everyMs)
             implements OfRunningClient {
+        public Send with(int count, int pauseMs) {
+            return new Send(producer, count, partition, key, value, timestamp, topic, pauseMs);
+        }
+
         public Send(String producer, int records, int partition, String key, String value) {
-            this(producer, records, partition, key, value, null, "");
+            this(producer, records, partition, key, value, null, "", 0);
         }
 
         public Send(String producer, int records, int partition) {

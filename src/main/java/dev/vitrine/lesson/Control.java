@@ -56,14 +56,7 @@ public record Control(
     public Control slidTo(String value) {
         return withActions(action -> {
             if (action instanceof Action.Send send) {
-                return new Action.Send(
-                        send.producer(),
-                        Integer.parseInt(value),
-                        send.partition(),
-                        send.key(),
-                        send.value(),
-                        send.timestamp(),
-                        send.topic());
+                return send.with(Integer.parseInt(value), send.everyMs());
             }
             return action instanceof Action.Configure set
                     ? new Action.Configure(set.owner(), set.setting(), value)
@@ -88,7 +81,8 @@ public record Control(
                                 field == Field.KEY ? text : send.key(),
                                 field == Field.VALUE ? text : send.value(),
                                 send.timestamp(),
-                                send.topic())
+                                send.topic(),
+                                send.everyMs())
                         : action);
     }
 

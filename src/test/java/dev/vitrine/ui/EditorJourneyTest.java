@@ -3,6 +3,8 @@ package dev.vitrine.ui;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.Sweep;
+import dev.vitrine.cluster.workload.LessonProducer;
+import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.file.LessonReader;
@@ -133,6 +135,7 @@ final class EditorJourneyTest {
 
         play();
         open.click("#to-editor");
+        editRecordsAndUseTheList();
         assertThat(ImageIO.read(share("png", "slide.png").toFile()).getWidth()).isEqualTo(2_560);
         for (String kind : List.of("page", "handout")) {
             assertThat(Files.readString(share(kind, kind + ".html")))
@@ -164,6 +167,26 @@ final class EditorJourneyTest {
         assertThat(Fx.on(() -> model.heldProperty().get()))
                 .isEqualTo(LessonReader.read(file).facts().size());
         assertThat(Fx.on(() -> model.answerProperty().get().isRight())).isTrue();
+    }
+
+    private void editRecordsAndUseTheList() {
+        open.click("#edit-step-3");
+        type("#edit-records", "7");
+        type("#edit-explain", "All are in sync.");
+        reads("#edit-verdict", "Plays");
+        Fx.on(() -> {
+            ((TextField) open.node("#edit-explain")).selectRange(8, 15);
+            return true;
+        });
+        open.click("#edit-list");
+        open.click("In sync");
+        open.click("orders-1");
+        Lesson.Step step = saved().allSteps().get(2);
+        assertThat(step.guidance().references())
+                .extracting(Reference::address)
+                .containsExactly("isr: orders-1");
+        assertThat(step.narration()).endsWith("shop sends 7 records.");
+        assertThat(step.actions()).contains(new Action.Send("shop", 7, LessonProducer.AS_PLANNED));
     }
 
     @Test

@@ -134,7 +134,7 @@ final class TasksJourneyTest {
         until("the replay", _ -> open.window().travel().isPast());
         until("its end", _ -> !open.window().travel().isPast());
         onStage("restart-1");
-        remedy("Let broker 1 lead again");
+        remedy("Let broker 1 lead");
         until("broker 1 leads", _ -> orders(0).leader() == 1);
         open.offer("replica-orders-0@3", "lead");
         until("broker 3 leads", _ -> orders(0).leader() == 3);
@@ -287,6 +287,9 @@ final class TasksJourneyTest {
         said("Broker 4 has no replica");
         open.drag("replica-orders-0@2", () -> open.cornerOf("broker-4"));
         until("the move", _ -> orders(0).replicas().equals(List.of(1, 4, 3)));
+        open.drag("replica-orders-1@2", () -> open.cornerOf("broker-4"));
+        remedy("Let broker 4 lead");
+        until("broker 4 leads", _ -> orders(1).leader() == 4);
         open.offer("topic-orders", "replicas", "replicas-2");
         until(
                 "two replicas",
@@ -422,6 +425,7 @@ final class TasksJourneyTest {
         open.means(file);
         open.click("#open-cluster");
         until("from the file", goesOn.and(_ -> !open.session().equals(before)));
+        said("Your cluster is back.");
         assertThat(new KeptClusters(home.resolve("clusters")).list()).hasSize(2);
     }
 

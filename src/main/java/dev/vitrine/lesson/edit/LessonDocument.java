@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
+import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
@@ -13,6 +14,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Expectation;
 import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.expression.TextWithValues;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.lesson.file.LessonReader;
 import dev.vitrine.lesson.file.LessonValidator;
@@ -24,6 +26,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -143,6 +146,34 @@ public final class LessonDocument {
     public LessonDocument withFact(int step, JsonNode fact) {
         return new LessonDocument(file, json.withItem(steps().get(step) + "/expect", fact))
                 .repeatable();
+    }
+
+    /// The places of the actions with which a step sends records.
+    public List<String> sends(int step) {
+        return items(steps().get(step) + "/act").stream()
+                .map(each -> each + "/send")
+                .filter(json::has)
+                .toList();
+    }
+
+    /// Also changes the number in the sentence that Vitrine has written about these records.
+    ///
+    /// @param send one of [#sends]
+    public LessonDocument withRecords(int step, String send, int records) {
+        String producer = json.at(send + "/producer").asText();
+        IntFunction<String> sentence =
+                count ->
+                        TextWithValues.escaped(
+                                say("%s sends %s {record|records}.", producer, count));
+        String place = steps().get(step) + "/narrate";
+        return new LessonDocument(file, json.with(send + "/records", IntNode.valueOf(records)))
+                .withText(
+                        place,
+                        json.at(place)
+                                .asText()
+                                .replace(
+                                        sentence.apply(json.at(send + "/records").asInt(1)),
+                                        sentence.apply(records)));
     }
 
     public LessonDocument withoutStep(int step) {

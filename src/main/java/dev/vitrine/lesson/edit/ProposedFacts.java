@@ -4,10 +4,12 @@ import static dev.vitrine.lesson.expression.Conditions.equal;
 import static dev.vitrine.lesson.expression.Conditions.ofName;
 import static dev.vitrine.lesson.expression.Conditions.ofPartition;
 import static dev.vitrine.lesson.expression.Function.ISR;
+import static dev.vitrine.lesson.expression.Function.LAG;
 import static dev.vitrine.lesson.expression.Function.LEADER;
 import static dev.vitrine.lesson.expression.Function.LOST;
 import static dev.vitrine.lesson.expression.Function.MEMBERS;
 import static dev.vitrine.lesson.expression.Function.PARTITIONS;
+import static dev.vitrine.lesson.expression.Function.READ_TWICE;
 import static dev.vitrine.lesson.expression.Function.REPLICAS;
 import static dev.vitrine.lesson.expression.Function.SIZE;
 import static dev.vitrine.lesson.expression.Function.UP;
@@ -18,6 +20,7 @@ import dev.vitrine.lesson.Wait;
 import dev.vitrine.lesson.expression.Conditions;
 import dev.vitrine.lesson.expression.Expression;
 import dev.vitrine.lesson.expression.ParsedExpression;
+import dev.vitrine.model.projection.snapshot.RecordTotals;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
@@ -26,32 +29,32 @@ import dev.vitrine.model.projection.snapshot.Snapshot.TopicView;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Facts about what a step has changed. None says how far a consumer has come, or when something
-/// happened, because that depends on timing.
+/// Facts about what a step has changed.
 public final class ProposedFacts {
     /// A broker can lead hundreds of partitions.
     private static final int SAME_KIND_MAX = 2;
 
     /// @param isCertain whether it follows from the action alone, whatever the other brokers do
-    public record Fact(String text, Expression condition, boolean isCertain) {
+    public record Fact(
+            String text, Expression condition, boolean isCertain, Expectation.When when) {
+        Fact(String text, Expression condition, boolean isCertain) {
+            this(text, condition, isCertain, Expectation.When.EVENTUALLY);
+        }
+
         public Expectation expectation() {
-            return new Expectation(
-                    "",
-                    text,
-                    Expectation.When.EVENTUALLY,
-                    new ParsedExpression(condition),
-                    Wait.WITHIN_MS);
+            return new Expectation("", text, when, new ParsedExpression(condition), Wait.WITHIN_MS);
         }
     }
 
     private ProposedFacts() {}
 
-    /// The most important one first.
+    /// Those about brokers, topics and members, the most important one first.
     public static List<Fact> of(Snapshot before, Snapshot after) {
         List<PartitionView> partitions = after.partitionsOfUsers();
         return Stream.of(
@@ -95,8 +98,42 @@ public final class ProposedFacts {
                 .toList();
     }
 
-    /// Facts about records. They may depend on timing, so only a teacher adds them.
-    public static List<Fact> ofRecords(Snapshot after) {
+    /// What a step has done to records, and what it has spared them. The logs must have been
+    /// searched for lost records.
+    public static List<Fact> ofRecords(Snapshot before, Snapshot after) {
+        return Stream.of(
+                        StepOutcome.of(before, after).stream().map(StepOutcome::fact),
+                        noneLost(after).stream(),
+                        after.groups().stream()
+                                .filter(each ->
+                                        Conditions.canName(each.name()) && each.isLagKnown())
+                                .limit(SAME_KIND_MAX)
+                                .flatMap(each -> unharmed(each, after)))
+                .flatMap(each -> each)
+                .toList();
+    }
+
+    private static Stream<Fact> unharmed(GroupView group, Snapshot after) {
+        String name = group.name();
+        List<Fact> facts = new ArrayList<>();
+        if (after.diagnostics().totals().of(RecordTotals.Kind.READ_TWICE, name) == 0) {
+            facts.add(
+                    new Fact(
+                            say("%s has read no record twice.", name),
+                            equal(ofName(READ_TWICE, name), 0),
+                            false));
+        }
+        if (group.lags().stream().allMatch(each -> each.lag() == 0 || each.highWatermark() == 0)) {
+            facts.add(new Fact(say("%s has no lag.", name), equal(ofName(LAG, name), 0), false));
+        }
+        return facts.stream();
+    }
+
+    /// With acks=0 a lost record has no offset, so a snapshot does not show it.
+    private static List<Fact> noneLost(Snapshot after) {
+        if (after.clients().stream().anyMatch(Snapshot.ClientView::asksForNoAnswer)) {
+            return List.of();
+        }
         return after.topics().stream()
                 .filter(topic ->
                         !topic.internal()

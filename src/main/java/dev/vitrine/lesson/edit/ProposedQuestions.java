@@ -43,6 +43,12 @@ public final class ProposedQuestions {
         List<GroupView> groups =
                 after.groups().stream().filter(each -> Conditions.canName(each.name())).toList();
         return Stream.of(
+                        StepOutcome.of(before, after).stream()
+                                .map(each ->
+                                        asking(each.question())
+                                                .put(
+                                                        "number",
+                                                        ExpressionPrinter.of(each.quantity()))),
                         led.stream()
                                 .map(each ->
                                         asking(say("Which broker will lead %s?", each.id()))

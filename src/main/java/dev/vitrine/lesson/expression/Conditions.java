@@ -48,6 +48,10 @@ public final class Conditions {
         return compare(left, Operator.AT_LEAST, number(right));
     }
 
+    public static Expression atMost(Expression left, long right) {
+        return compare(left, Operator.AT_MOST, number(right));
+    }
+
     /// Whether a partition's leader runs, and its high watermark is at the end of its log.
     public static Expression isReplicated(TopicPartition id) {
         return new Expression.And(

@@ -269,7 +269,17 @@ public final class ExpressionEvaluator implements ExpressionValues {
             case ABORTED ->
                     counted(name(arguments), fate -> fate.state() == RecordFate.State.ABORTED);
             case PRODUCER_EPOCH -> producerEpoch(name(arguments));
-            case MEMBERS, REFUSED_RESETS, LAG, STABLE, GENERATION, REVOKED, UNOWNED_MS ->
+            case MEMBERS,
+                    REFUSED_RESETS,
+                    DELETED_UNREAD,
+                    SKIPPED,
+                    READ_ABORTED,
+                    READ_TWICE,
+                    LAG,
+                    STABLE,
+                    GENERATION,
+                    REVOKED,
+                    UNOWNED_MS ->
                     groups().ofGroup(function, name(arguments));
             case REVOKED_SINCE, UNOWNED_MOST, UNOWNED_MS_SINCE ->
                     groups().ofRebalances(function, name(arguments), computed(arguments, 1));

@@ -241,6 +241,27 @@ public enum Function {
             NUMBER,
             "how often Kafka refused to set the offsets of a group because it had members",
             GROUP),
+    DELETED_UNREAD(
+            "deletedUnread",
+            NUMBER,
+            "the number of records that were deleted before a group had read them",
+            GROUP),
+    SKIPPED(
+            "skipped",
+            NUMBER,
+            "the number of unread records that a group's offset has passed, by a reset or by a"
+                    + " commit before processing",
+            GROUP),
+    READ_ABORTED(
+            "readAborted",
+            NUMBER,
+            "the number of records of aborted transactions that a group has read",
+            GROUP),
+    READ_TWICE(
+            "readTwice",
+            NUMBER,
+            "how often a group has read a record again, whichever member had it before",
+            GROUP),
     MEMBERS("members", NUMBER, "the number of members of a group", GROUP),
     LAG(
             "lag",
@@ -629,7 +650,11 @@ public enum Function {
                     LOGGED_IN,
                     DENIED,
                     ROWS,
-                    UNSENT ->
+                    UNSENT,
+                    DELETED_UNREAD,
+                    SKIPPED,
+                    READ_ABORTED,
+                    READ_TWICE ->
                     true;
             default -> false;
         };

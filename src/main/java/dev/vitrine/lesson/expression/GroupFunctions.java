@@ -4,6 +4,7 @@ import dev.vitrine.engine.event.DeliveryState;
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.model.projection.snapshot.GroupHistory;
 import dev.vitrine.model.projection.snapshot.GroupState;
+import dev.vitrine.model.projection.snapshot.RecordTotals;
 import dev.vitrine.model.projection.snapshot.ShareSpan;
 import dev.vitrine.model.projection.snapshot.SharedPartition;
 import dev.vitrine.model.projection.snapshot.Snapshot;
@@ -33,6 +34,10 @@ record GroupFunctions(Snapshot snapshot) {
         }
         return switch (function) {
             case LAG -> lag(group);
+            case DELETED_UNREAD -> total(RecordTotals.Kind.DELETED_UNREAD, name);
+            case SKIPPED -> total(RecordTotals.Kind.SKIPPED, name);
+            case READ_ABORTED -> total(RecordTotals.Kind.READ_ABORTED, name);
+            case READ_TWICE -> total(RecordTotals.Kind.READ_TWICE, name);
             case STABLE ->
                     Value.of(group.state() == GroupState.STABLE && haveTheirPartitions(group));
             case GENERATION -> Value.of(group.generation());
@@ -41,6 +46,10 @@ record GroupFunctions(Snapshot snapshot) {
             case MEMBERS -> Value.of(group.members().size());
             default -> throw new IllegalArgumentException(function.name());
         };
+    }
+
+    private Value total(RecordTotals.Kind kind, String group) {
+        return Value.of(snapshot.diagnostics().totals().of(kind, group));
     }
 
     /// Whether the lesson's own consumers know their partitions. They hear of them a moment after

@@ -23,6 +23,8 @@ final class RecordFields {
     /// The most bytes that one `send` may write. Each replica needs that much of the disk.
     private static final long SEND_BYTES_MAX = 4_000_000_000L;
 
+    private static final int EVERY_MS_MAX = 60_000;
+
     static final ObjectSchema SEND =
             object(
                     "send",
@@ -37,6 +39,11 @@ final class RecordFields {
                             "records",
                             new Whole(1, LessonProducer.SEND_MAX).orElse(1),
                             "How many records to send. Default: 1."),
+                    field(
+                            "everyMs",
+                            new Whole(0, EVERY_MS_MAX).orElse(0),
+                            "The time from one record to the next. The step goes on after the last."
+                                    + " Default, and in the student's turn: all at once."),
                     field(
                             "partition",
                             TopicFields.PARTITION,
@@ -118,7 +125,8 @@ final class RecordFields {
                 key,
                 value,
                 time,
-                reader.existingTopic(fields, "topic"));
+                reader.existingTopic(fields, "topic"),
+                fields.integer("everyMs"));
     }
 
     static void write(FieldWriter json, Action.Send send) {
@@ -126,6 +134,7 @@ final class RecordFields {
         json.put("producer", send.producer());
         json.put("topic", send.topic());
         json.put("records", send.records());
+        json.put("everyMs", send.everyMs());
         json.put("partition", send.partition());
         json.put("key", send.key());
         json.put("value", send.value());

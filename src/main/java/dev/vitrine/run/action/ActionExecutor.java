@@ -162,7 +162,7 @@ public final class ActionExecutor {
         if (!scripted) {
             limits.accept(action);
         }
-        return logged(action, scripted, false);
+        return logged(action, scripted);
     }
 
     /// Runs a user's action. A client that runs already is stopped first, and starts again with the
@@ -174,11 +174,12 @@ public final class ActionExecutor {
     public CompletableFuture<Void> change(Action action) {
         limits.accept(action);
         String client = action.startedClient();
-        boolean runs = workload.clients().contains(client);
-        if (runs) {
-            logged(new Action.StopClient(client), false, false);
-        }
-        return logged(action, false, runs);
+        return UserRequest.call(_ -> {
+            if (workload.clients().contains(client)) {
+                logged(new Action.StopClient(client), false);
+            }
+            return logged(action, false);
+        });
     }
 
     /// Runs a user's actions in order, and waits for each. After a failure, the clients that they
@@ -192,20 +193,23 @@ public final class ActionExecutor {
                 .filter(each ->
                         !(each instanceof Action.StopClient(String name) && started.contains(name)))
                 .forEach(limits);
+        UserRequest.run(() -> runInOrder(actions));
+    }
+
+    private void runInOrder(List<Action> actions) {
         Map<String, Action> stopped = new LinkedHashMap<>();
         try {
-            boolean follows = false;
+
             for (Action action : actions) {
                 if (action instanceof Action.StopClient(String name)
                         && workload.clients().contains(name)) {
                     startOf(name).ifPresent(start -> stopped.put(name, start));
                 }
-                logged(action, false, follows).join();
-                follows = true;
+                logged(action, false).join();
             }
         } catch (RuntimeException e) {
             workload.clients().forEach(stopped::remove);
-            stopped.values().forEach(start -> logged(start, false, true).join());
+            stopped.values().forEach(start -> logged(start, false).join());
             throw e;
         }
     }
@@ -228,16 +232,26 @@ public final class ActionExecutor {
         }
     }
 
-    private CompletableFuture<Void> logged(Action action, boolean scripted, boolean follows) {
-        if (scripted) {
-            return begunAndLogged(action, true, follows);
-        }
+    private CompletableFuture<Void> logged(Action action, boolean scripted) {
+        // A change of the time has no outcome, and a saved lesson leaves it out.
+        return scripted || action instanceof Action.Time
+                ? begunAndLogged(action, scripted, false)
+                : UserRequest.call(request -> loggedIn(request, action));
+    }
+
+    private CompletableFuture<Void> loggedIn(UserRequest request, Action action) {
         // Otherwise the lesson could see the effect before the log has the action. It would take
         // the effect for an accident, and offer to repair it.
         synchronized (actionLog) {
+            if (!request.hasBegun()) {
+                workload.publish(new Event.ActionBegan(Event.OUTSIDE, cluster.clock().nowMs()));
+            }
             Optional<ActionReport> report = ActionReport.of(action);
             report.filter(it -> it.action().isRequest()).ifPresent(this::publish);
-            CompletableFuture<Void> effect = begunAndLogged(action, false, follows);
+            CompletableFuture<Void> effect = begunAndLogged(action, false, request.hasBegun());
+            request.add(
+                    action,
+                    all -> workload.publish(RequestReport.of(all, cluster.clock().nowMs())));
             report.filter(it -> !it.action().isRequest()).ifPresent(this::publish);
             return effect;
         }
@@ -254,9 +268,7 @@ public final class ActionExecutor {
         long atMs = cluster.clock().nowMs();
         BothSides both = sides;
         CompletableFuture<Void> effect = both == null ? begin(action) : both.begin(action);
-        actionLog.add(
-                new ActionLog.Done(atMs, action, scripted, follows || UserRequest.hasBegun()));
-        UserRequest.onLogged(action);
+        actionLog.add(new ActionLog.Done(atMs, action, scripted, follows));
         return effect;
     }
 
@@ -294,7 +306,8 @@ public final class ActionExecutor {
                             var key,
                             var value,
                             var time,
-                            var topic) ->
+                            var topic,
+                            int _) ->
                     workload.send(producer, records, partition, key, value, time, topic);
             case Action.Acknowledge(String consumer, var type) ->
                     workload.acknowledge(consumer, type);

@@ -2,29 +2,48 @@ package dev.vitrine.run.action;
 
 import dev.vitrine.lesson.Action;
 
-/// One click or key of the user, which may run several actions. In the [ActionLog] the later ones
-/// follow the first, so a saved lesson has one step for them.
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/// One click or key of the user, which may run several actions. It has one outcome. In the
+/// [ActionLog] the later actions follow the first, so a saved lesson has one step for them.
 public final class UserRequest {
     private static final ScopedValue<UserRequest> CURRENT = ScopedValue.newInstance();
 
-    private boolean hasAction;
+    private final List<Action> actions = new ArrayList<>();
+    private Consumer<List<Action>> onEnd = _ -> {};
 
     private UserRequest() {}
 
     /// All actions that the work runs on this thread belong to one request.
     public static void run(Runnable work) {
-        ScopedValue.where(CURRENT, new UserRequest()).run(work);
+        var _ =
+                call(_ -> {
+                    work.run();
+                    return true;
+                });
     }
 
-    /// Whether this thread runs a request that has logged an action.
-    static boolean hasBegun() {
-        return CURRENT.isBound() && CURRENT.get().hasAction;
-    }
-
-    /// A change of the time begins no request, because a saved lesson leaves it out.
-    static void onLogged(Action action) {
-        if (CURRENT.isBound() && !(action instanceof Action.Time)) {
-            CURRENT.get().hasAction = true;
+    /// Work within a request belongs to that request.
+    static <T> T call(Function<UserRequest, T> work) {
+        if (CURRENT.isBound()) {
+            return work.apply(CURRENT.get());
         }
+        UserRequest request = new UserRequest();
+        T result = ScopedValue.where(CURRENT, request).call(() -> work.apply(request));
+        request.onEnd.accept(request.actions);
+        return result;
+    }
+
+    boolean hasBegun() {
+        return !actions.isEmpty();
+    }
+
+    /// @param whenDone gets all actions at the end of the request, unless it fails
+    void add(Action action, Consumer<List<Action>> whenDone) {
+        actions.add(action);
+        onEnd = whenDone;
     }
 }

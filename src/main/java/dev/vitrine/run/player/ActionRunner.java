@@ -184,6 +184,8 @@ final class ActionRunner {
                             run.timings(),
                             awaitsConsumers && run.workload().sendingProducers().isEmpty());
             observer.await(activity::hasSettled, Activity.SETTLES_MS_MAX);
+        } else if (action instanceof Action.Send send && send.everyMs() > 0) {
+            sendSlowly(send, scripted);
         } else if (!hasEffect(action)) {
             awaitStopped(action);
             awaitLeft(action);
@@ -217,6 +219,19 @@ final class ActionRunner {
             Activity activity = new Activity(cluster, run.workload(), run.timings(), false);
             observer.await(
                     now -> hasFetchedOrEnded(now, plan) || activity.isStuck(now), Wait.WITHIN_MS);
+        }
+    }
+
+    /// It ends halfway to the next record, when the last one has arrived.
+    private void sendSlowly(Action.Send send, boolean scripted) throws InterruptedException {
+        long fromMs = cluster.clock().nowMs();
+        for (int sent = 1; sent <= send.records(); sent++) {
+            await(send, executor.execute(send.with(1, 0), scripted));
+            long dueMs =
+                    fromMs
+                            + (long) sent * send.everyMs()
+                            - (sent == send.records() ? send.everyMs() / 2 : 0);
+            observer.await(_ -> cluster.clock().nowMs() >= dueMs, send.everyMs());
         }
     }
 

@@ -482,7 +482,7 @@ final class ClusterObserver implements AutoCloseable {
     void findLostRecords() {
         for (PartitionView each : now().partitionsOfUsers()) {
             TopicPartition id = each.id();
-            if (each.leaderEpoch() > 0 && each.lost().isEmpty() && now().isUp(each.leader())) {
+            if (each.leaderEpoch() > 0 && now().isUp(each.leader())) {
                 workload.audit(
                         id.topic(), id.partition(), () -> leaderLogEnd(id.topic(), id.partition()));
             }

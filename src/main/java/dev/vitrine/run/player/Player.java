@@ -83,6 +83,7 @@ public final class Player implements AutoCloseable {
     private @Nullable StepEnd stepEnd;
     private long waitMsMax = Wait.WITHIN_MS_MAX;
     private boolean triesControls;
+    private boolean findsLosses;
 
     private Player(Lesson lesson, LiveRun run, SnapshotFeed feed, EventHub rightHub) {
         SideBySide sides = lesson.sideBySide();
@@ -91,6 +92,7 @@ public final class Player implements AutoCloseable {
         this.run = run;
         this.cluster = run.cluster();
         Workload workload = run.workload();
+        workload.setRepeatable(lesson.topology().isRepeatable() && sides == null);
         ActionExecutor executor = run.executor();
         this.observer = new ClusterObserver(feed, cluster, workload, right);
         ActionLog actionLog = executor.actionLog();
@@ -208,6 +210,12 @@ public final class Player implements AutoCloseable {
     /// Lets the lesson press its controls after the last step, and fail if one breaks its promise.
     public void setTriesControls(boolean tries) {
         triesControls = tries;
+    }
+
+    /// Lets each step end with a search for lost records. Otherwise only a step that names them has
+    /// one.
+    public void findLossesInEachStep() {
+        findsLosses = true;
     }
 
     /// Plays the lesson for its measures. No time is skipped that would change a latency. The
@@ -459,11 +467,12 @@ public final class Player implements AutoCloseable {
                         .map(FactResult::fact)
                         .filter(fact -> !fact.isWatched() && step.expectations().contains(fact))
                         .toList();
-        stepEnd = endOf(step, held);
-        if (StepMoment.PROVEN.references(begun, ended).stream()
-                .anyMatch(each -> each.sign() == Sign.LOST)) {
+        if (findsLosses
+                || StepMoment.PROVEN.references(begun, ended).stream()
+                        .anyMatch(each -> each.sign() == Sign.LOST)) {
             observer.findLostRecords();
         }
+        stepEnd = endOf(step, held);
         boolean areTrue =
                 !held.isEmpty()
                         && results.stream()

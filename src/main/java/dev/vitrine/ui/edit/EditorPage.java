@@ -218,13 +218,19 @@ public final class EditorPage extends BorderPane {
                         "label",
                         outcome == null
                                 ? "v-muted"
-                                : outcome.passed() ? "v-tone-good" : "v-tone-bad");
+                                : !outcome.passed()
+                                        ? "v-tone-bad"
+                                        : outcome.facts().isEmpty()
+                                                ? "v-tone-warning"
+                                                : "v-tone-good");
         if (outcome == null) {
             verdict.setText(
                     say(
                             "Checking step %s of %s …",
                             Math.min(lesson().steps(), check.played().results().size() + 1),
                             lesson().steps()));
+        } else if (outcome.passed() && outcome.facts().isEmpty()) {
+            verdict.setText(say("Not checked: it has no facts"));
         } else if (outcome.passed()) {
             verdict.setText(say("Plays: %s {fact holds|facts hold}", outcome.facts().size()));
         } else {

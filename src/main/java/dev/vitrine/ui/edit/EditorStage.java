@@ -10,21 +10,21 @@ import dev.vitrine.picture.StageLayout;
 import dev.vitrine.picture.scene.NamedElements;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawingBuilder;
-import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.DrawingInput;
 import dev.vitrine.ui.common.Appearance;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.draw.FontMeasure;
 import dev.vitrine.ui.slide.PlayedSteps;
 import dev.vitrine.ui.slide.StepPicture;
 import dev.vitrine.ui.theme.Fxml;
+import dev.vitrine.ui.theme.Theme;
 
 import javafx.fxml.FXML;
 import javafx.geometry.Side;
 import javafx.scene.Cursor;
-import javafx.scene.control.ContextMenu;
+import javafx.scene.control.Button;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
-import javafx.scene.control.MenuItem;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.BorderPane;
@@ -51,6 +51,7 @@ final class EditorStage extends BorderPane {
             Stream.of(
                             Sign.LEADER,
                             Sign.TOOK_OVER,
+                            Sign.ISR,
                             Sign.NO_LEADER,
                             Sign.ACTIVE_CONTROLLER,
                             Sign.ACKS,
@@ -69,6 +70,7 @@ final class EditorStage extends BorderPane {
     @FXML private Label absent;
     @FXML private TextFlow sentence;
     @FXML private Label hint;
+    @FXML private Button list;
 
     private final EditorModel model;
     private final DrawingView stage = new DrawingView(new StageLayout());
@@ -88,6 +90,7 @@ final class EditorStage extends BorderPane {
         stage.setManaged(false);
         stage.resize(StepPicture.WIDTH, StepPicture.HEIGHT);
         place.layoutBoundsProperty().subscribe(_ -> fit());
+        list.setOnAction(_ -> listThings());
         stage.setTravelMs(0);
         stage.setFocusTraversable(false);
         stage.setOverlay(this::withRings);
@@ -118,26 +121,35 @@ final class EditorStage extends BorderPane {
         Objects.requireNonNull(row).link(address);
     }
 
-    /// Lists what the selected words can refer to, for the keyboard.
+    /// Lists what the selected words can refer to.
     void listThings() {
-        if (row != null && isLinking()) {
-            ContextMenu menu = new ContextMenu();
-            stage.drawing().elements().stream()
-                    .filter(each -> each.role() != DrawnElement.Role.RECORD)
-                    .flatMap(each -> StageAddresses.of(each).stream())
-                    .distinct()
-                    .sorted()
-                    .forEach(address -> {
-                        MenuItem item =
-                                new MenuItem(
-                                        address.chars().allMatch(Character::isDigit)
-                                                ? say("Broker %s", address)
-                                                : address);
-                        item.setMnemonicParsing(false);
-                        item.setOnAction(_ -> link(address));
-                        menu.getItems().add(item);
-                    });
-            menu.show(row.field(), Side.TOP, 0, 0);
+        if (row != null && shown != null && isLinking()) {
+            Lesson lesson = model.document().lesson();
+            StepPicture probe = new StepPicture(shown.run, shown.step, shown.isResult);
+            FontMeasure measure = new FontMeasure();
+            DrawingInput input =
+                    new DrawingInput(
+                            probe.state().left(),
+                            0,
+                            StepPicture.WIDTH,
+                            StepPicture.HEIGHT,
+                            0,
+                            null,
+                            Theme.LIGHT.palette());
+            new ReferenceMenu(
+                            signs -> {
+                                probe.word(
+                                        lesson,
+                                        signs.stream()
+                                                .map(each -> Reference.to(each, List.of(), null))
+                                                .toList());
+                                return probe.draw(input, measure).elements();
+                            },
+                            this::link)
+                    .create(
+                            shown.isResult
+                                    && !lesson.allSteps().get(shown.step).expectations().isEmpty())
+                    .show(list, Side.TOP, 0, 0);
         }
     }
 
@@ -162,6 +174,7 @@ final class EditorStage extends BorderPane {
                                 : say("The lesson stops before the end of this step."));
         showSentence(text);
         hint.setText(hint(text));
+        list.setVisible(isLinking());
     }
 
     /// Most keys change no reference, and need no new picture.

@@ -48,7 +48,9 @@ final class FactBoxes extends FlowPane {
                                         ProposedFacts.of(
                                                 result.before().left(), result.after().left())
                                                 .stream(),
-                                        ProposedFacts.ofRecords(result.after().left()).stream())
+                                        ProposedFacts.ofRecords(
+                                                result.before().left(), result.after().left())
+                                                .stream())
                                 .forEach(each ->
                                         offer(
                                                 JsonNodeFactory.instance

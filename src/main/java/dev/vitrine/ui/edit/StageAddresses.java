@@ -48,7 +48,7 @@ final class StageAddresses {
         return Optional.ofNullable(element.subject()).flatMap(StageAddresses::of);
     }
 
-    private static Optional<String> of(Subject thing) {
+    static Optional<String> of(Subject thing) {
         return switch (thing) {
             case Subject.OfReplica(String topic, int partition, int node) ->
                     Optional.of(Reference.addressOf(new TopicPartition(topic, partition), node));

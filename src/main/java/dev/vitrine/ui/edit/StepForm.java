@@ -49,9 +49,8 @@ final class StepForm extends GridPane {
     private TextRow addStep(int index) {
         String place = model.document().steps().get(index);
         Step step = model.document().lesson().allSteps().get(index);
-        addText(say("Before"), place + "/narrate", step)
-                .field()
-                .setPromptText(say("What students read before the step acts"));
+        TextRow before = addText(say("Before"), place + "/narrate", step);
+        before.field().setPromptText(say("What students read before the step acts"));
         QuestionFields question =
                 new QuestionFields(
                         model,
@@ -68,6 +67,14 @@ final class StepForm extends GridPane {
         addIfThere(say("On paper"), place + "/onPaper", step);
         FactBoxes facts = new FactBoxes(model, index);
         addField(say("Facts"), facts);
+        if (!model.document().sends(index).isEmpty()) {
+            addField(
+                    say("Records"),
+                    new RecordCounts(
+                            model,
+                            index,
+                            () -> before.reload(model.document().lesson().allSteps().get(index))));
+        }
         updates.addAll(List.of(question::update, facts::update));
         return after;
     }

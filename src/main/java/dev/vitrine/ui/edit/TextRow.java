@@ -41,8 +41,11 @@ final class TextRow {
         field = stored.contains("\n") ? new TextArea(text.plain()) : new TextField(text.plain());
         field.setId("edit-" + place.substring(place.lastIndexOf('/') + 1));
         field.textProperty()
-                .subscribe(
-                        (_, typed) -> set(text.withPlain(typed), place, UnaryOperator.identity()));
+                .subscribe((_, typed) -> {
+                    if (!typed.equals(text.plain())) {
+                        set(text.withPlain(typed), place, UnaryOperator.identity());
+                    }
+                });
     }
 
     private void set(EditedText next, String typedIn, UnaryOperator<LessonDocument> more) {
@@ -93,5 +96,11 @@ final class TextRow {
 
     void unlink(EditedText.Link link) {
         set(text.without(link), "", UnaryOperator.identity());
+    }
+
+    /// Shows the text that the document has now.
+    void reload(Step step) {
+        text = EditedText.of(model.document().json().at(place).asText(), step);
+        field.setText(text.plain());
     }
 }

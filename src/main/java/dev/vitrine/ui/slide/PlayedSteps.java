@@ -74,6 +74,7 @@ public final class PlayedSteps implements AutoCloseable {
     public Outcome play(Runnable onStep) throws InterruptedException {
         LiveLesson started = LiveLesson.record(lesson);
         run = started;
+        started.player().findLossesInEachStep();
         try {
             return started.play(new Keeper(started, onStep));
         } finally {

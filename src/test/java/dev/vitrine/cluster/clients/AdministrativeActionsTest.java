@@ -95,7 +95,7 @@ class AdministrativeActionsTest {
             hand.execute(consumer, true).join();
             long hourAgoMs = System.currentTimeMillis() - 3_600_000;
             hand.execute(new Action.StartProducer(SHOP), true).join();
-            hand.execute(new Action.Send("shop", 2, 0, "", "", new UtcTime(hourAgoMs), ""), true)
+            hand.execute(new Action.Send("shop", 2, 0, "", "", new UtcTime(hourAgoMs), "", 0), true)
                     .join();
             hand.execute(new Action.Send("shop", 3, 0), true).join();
             hand.execute(new Action.Send("shop", 5, 1), true).join();

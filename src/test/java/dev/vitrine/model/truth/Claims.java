@@ -78,6 +78,7 @@ final class Claims {
         FindingClaims.addTo(this);
         CauseClaims.addTo(this);
         SentenceClaims.addTo(this);
+        OutcomeClaims.addTo(this);
         ShapeClaims.addTo(this);
         SignClaims.addTo(this);
         RecordClaims.addTo(this);

@@ -47,6 +47,17 @@ final class FindingClaims {
                                 && truth.partition(it.partition()).leader() == it.number(1));
         claims.add(
                 "finding NO_LEADER",
+                "Nobody takes over @: only brokers? (.*) (?:is|are) sure .*",
+                (it, truth) ->
+                        truth.partition(it.word(1)).leader() < 0
+                                && it.numbers(2).stream()
+                                        .allMatch(node ->
+                                                truth.partition(it.word(1))
+                                                                .replicas()
+                                                                .contains(node)
+                                                        && !truth.works(node)));
+        claims.add(
+                "finding NO_LEADER",
                 ".*",
                 (it, truth) -> truth.partition(it.partition()).leader() < 0);
         claims.add(

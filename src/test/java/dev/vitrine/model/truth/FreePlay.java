@@ -15,8 +15,11 @@ import dev.vitrine.cluster.workload.Workload;
 import dev.vitrine.cluster.workload.ledger.LedgerEntry;
 import dev.vitrine.engine.broker.NodeState;
 import dev.vitrine.engine.event.Event;
+import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.TimingPreset;
+import dev.vitrine.lesson.file.LessonWriter;
 import dev.vitrine.model.fault.Fault;
+import dev.vitrine.model.projection.finding.FindingLines;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.truth.SeenRun.Moment;
 import dev.vitrine.run.ClusterSetup;
@@ -104,6 +107,23 @@ final class FreePlay implements AutoCloseable {
                     log.add("refused: " + failure.getMessage());
                     return false;
                 });
+    }
+
+    /// Runs an item of a menu, such as `kitchen to-end`, as one request.
+    CompletableFuture<Boolean> choose(String line, Snapshot shown) {
+        String[] words = line.split(" ", 2);
+        List<Action> chosen =
+                FindingLines.named(shown, words[0]).stream()
+                        .flatMap(thing -> offers(shown).find(thing, words[1]).stream())
+                        .findFirst()
+                        .orElseThrow()
+                        .actions();
+        chosen.forEach(each ->
+                actions.add(
+                        new RawHistory.Fact(nowMs(), LessonWriter.line(each).replace('"', '\''))));
+        log.add(nowMs() % 1_000_000 + " " + line);
+        return CompletableFuture.runAsync(() -> run.executor().executeAll(chosen), hands)
+                .thenApply(_ -> !chosen.isEmpty());
     }
 
     /// Ends a fault at once. Actions wait for each other, and one of them may wait for this repair.

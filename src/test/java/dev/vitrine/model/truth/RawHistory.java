@@ -64,6 +64,7 @@ final class RawHistory {
     final Map<String, Integer> reads = new HashMap<>();
 
     final ScoreClaims score = new ScoreClaims();
+    final OutcomeClaims outcome = new OutcomeClaims();
 
     /// The offset after the last one that a group has got, by keys such as `kitchen orders-0`.
     final Map<String, Long> positions = new HashMap<>();
@@ -86,6 +87,7 @@ final class RawHistory {
     long troubledAtMs;
 
     void take(Event event) {
+        outcome.take(event, this);
         switch (event) {
             case Event.NodeStarted e -> add(e, e.node() + " started");
             case Event.NodeEnded e ->

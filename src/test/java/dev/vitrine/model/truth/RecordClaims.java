@@ -46,9 +46,12 @@ final class RecordClaims {
                 "sign UNREAD",
                 "# .*not done",
                 (it, truth) ->
-                        it.atEach(offset ->
-                                truth.reads(it.group(), it.partition(), offset) == 0
-                                        && offset < truth.committed(it.group(), it.partition())));
+                        it.number(1) <= truth.committed(it.group(), it.partition())
+                                && it.atEach(offset ->
+                                        truth.reads(it.group(), it.partition(), offset) == 0
+                                                && offset
+                                                        < truth.committed(
+                                                                it.group(), it.partition())));
         claims.add(
                 "sign LAG",
                 "# waiting.*",
@@ -106,6 +109,13 @@ final class RecordClaims {
                                                                                 .equals(
                                                                                         key(
                                                                                                 old))))));
+        claims.add(
+                "sign CONTINUED",
+                ".*restarted at (?:committed )?#",
+                (it, truth) ->
+                        it.atEach(offset ->
+                                offset >= it.number(1)
+                                        && truth.reads(it.group(), it.partition(), offset) > 0));
         claims.add(
                 "sign CONTINUED",
                 ".*",

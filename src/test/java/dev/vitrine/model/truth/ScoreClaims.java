@@ -46,6 +46,10 @@ final class ScoreClaims {
         }
     }
 
+    long readTwice() {
+        return readTwice;
+    }
+
     /// A record with acks=0 must count once it is read. An audit may find it earlier.
     private boolean hasStored(long records) {
         return answered + withoutAnswer.stream().filter(found::contains).count() <= records

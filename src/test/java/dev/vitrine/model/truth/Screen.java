@@ -113,8 +113,15 @@ final class Screen {
         Findings findings = Findings.of(now);
         Optional<Headline> headline = Headline.of(now, feed.of(now), findings);
         sentence = headline.map(each -> each.text() + " " + each.more()).orElse("");
-        headline.filter(each -> each.finding() == null).ifPresent(each -> all.add(of(each)));
-        sentenceMs = headline.map(Headline::atMs).orElse(0L);
+        headline.filter(each -> each.finding() == null && each.effect() == null)
+                .ifPresent(each -> all.add(of(each)));
+        OutcomeClaims.statements(now).forEach(all::add);
+        sentenceMs =
+                headline.map(each ->
+                                each.effect() == null
+                                        ? each.atMs()
+                                        : now.diagnostics().lastAction().ended().atMs())
+                        .orElse(0L);
         // The second line may tell other news.
         headline.ifPresent(said ->
                 feed.of(now).reversed().stream()

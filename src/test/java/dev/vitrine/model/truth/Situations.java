@@ -11,7 +11,8 @@ final class Situations {
     /// `-Dsituations=lost.*` chooses some by their names.
     static Stream<Arguments> chosen() {
         String names = System.getProperty("situations", ".*");
-        return Stream.concat(all(), shapes())
+        return Stream.of(all(), shapes(), outcomes())
+                .flatMap(each -> each)
                 .filter(each -> each.get()[0].toString().matches(names));
     }
 
@@ -50,11 +51,11 @@ final class Situations {
 {'startProducer':{'name':'shop','topic':'orders','transactionalId':'till'}}
 {'beginTransaction':'shop'}
 {'send':{'producer':'shop','records':3}}
-? A transaction of till began.*
+? .* stored 3 records since then. A transaction of till began.*
 {'startConsumer':{'name':'clerk','topics':['orders'],'settings':{'isolation.level':'read_committed','auto.offset.reset':'earliest'}}}
 ? clerk waits at offset 0 .*
 {'abortTransaction':'shop'}
-? The transaction of till was aborted.*
+? kitchen has read 3 records of an aborted transaction. clerk did not, .*
 """),
                 Arguments.of(
                         "answers",
@@ -66,7 +67,7 @@ final class Situations {
                         {'pauseClient':'shop'}
                         ? shop was paused.*
                         {'setOffsets':{'group':'kitchen','topic':'orders','to':'end'}}
-                        ? The offsets of the group kitchen were reset.*
+                        ? After the reset, kitchen skipped 3 records.*
                         {'sendRecord':{'topic':'orders','value':'tea'}}
                         ? Your record was stored in the topic orders.*
                         """),
@@ -89,11 +90,11 @@ cut 3 any
 ? .*
 cut 2 1
 cut 2 3
-? shop still writes to broker 2.*acks=1.*
+? After the fault began, shop lost .* shop still writes to broker 2.*
 ! thinks it is the leader
 ! ([2-9][0-9]|[0-9]{3}) lost, unnoticed
 heal
-? shop lost .*acks=1.*
+? .*shop lost .*acks=1.*
 """),
                 // The new leader does not answer a question for its end offset (KIP-207).
                 Arguments.of(
@@ -147,7 +148,7 @@ heal
 {'createTopic':{'name':'orders','replicas':[[2,1,3],[2,3,1]]}}
 {'startProducer':{'name':'shop','topic':'orders','recordsPerSecond':1.3}}
 {'startConsumer':{'name':'cook','topics':['orders'],'group':'kitchen','processingMs':4000,'settings':{'max.poll.records':'1'}}}
-? The lag of the group kitchen has grown.*
+! The lag of the group kitchen has grown.*
 """),
                 Arguments.of(
                         "latest",
@@ -278,5 +279,96 @@ heal
                         .replace(
                                 "KEYS",
                                 "'keys':['Gil','Ben','Ann','Kim','Max','Eve','Lea','Pia','Cem'],'values':['soup','tea','rice','cake']"));
+    }
+
+    /// The sentence must tell what came of an action, also after its side effects. The kitchen has
+    /// read 3 records.
+    private static Stream<Arguments> outcomes() {
+        return Stream.of(
+                outcome(
+                        "deleted",
+"""
+> cook pause
+> shop send-10
+? After your last action, the lag of kitchen grew to 10 records.*
+> orders retention
+? After your change, Kafka deleted 10 records that kitchen had not read. .*too old.
+"""),
+                outcome(
+                        "skipped",
+"""
+> cook pause
+> shop send-10
+> kitchen to-end
+5 s
+? After the reset, kitchen skipped 10 records.*
+> cook resume
+> kitchen from-start
+? After the reset, kitchen read 3 records again.*
+"""),
+                outcome(
+                        "replicas",
+"""
+> orders replicas-3
+? Each partition of orders now has 3 replicas.*
+> shop acks-1
+? shop runs again, now with acks=1.*
+> shop send-1
+? shop was asked to send, and has stored 1 record since then.*
+"""),
+                outcome(
+                        "still-down",
+"""
+kill 1
+kill 2
+kill 3
+12 s
+restart 3
+restart 1
+? Broker 1 runs again. Broker 2 is still down. (?!.*silent for 1.5).*
+"""),
+                outcome(
+                        "refused",
+"""
+{'configure':{'topic':'orders','setting':'min.insync.replicas','value':'2'}}
+kill 2
+? orders-0 has 1 in-sync replica, and needs 2.*
+> shop send-10
+? shop cannot store 10 records, because the leader answers NOT_ENOUGH_REPLICAS. orders-0 has 1 .*
+restart 2
+? After broker 2 was started, shop could at last store 10 records.*
+"""),
+                outcome(
+                        "stuck",
+"""
+> 1 cut-from-brokers
+{'send':{'producer':'shop','records':4,'partition':0}}
+? After your last action, shop is stuck with 4 records.*
+> shop kill
+? After shop was killed, shop gave up on 4 records.*
+"""),
+                outcome(
+                        "commit-first",
+"""
+{'stopClient':'cook'}
+{'send':{'producer':'shop','records':6,'partition':0}}
+{'startConsumer':{'name':'cook','topics':['orders'],'group':'kitchen','commit':'before processing','stuckAfter':2}}
+! committed offsets: orders-0; 9;.*
+> cook kill
+? After cook was killed, kitchen skipped 4 records.*
+"""));
+    }
+
+    private static Arguments outcome(String name, String script) {
+        return Arguments.of(
+                "outcome-" + name,
+"""
+{'createTopic':{'name':'orders','replicas':[[1,2],[3,2]]}}
+{'startProducer':{'name':'shop','topic':'orders'}}
+{'startConsumer':{'name':'cook','topics':['orders'],'group':'kitchen'}}
+{'send':{'producer':'shop','records':3,'partition':0}}
+! committed offsets: orders-0; 3;.*
+"""
+                        + script);
     }
 }

@@ -97,8 +97,9 @@ final class TruthTest {
         report("seed-" + seed);
     }
 
-    /// A line of a script is an action, `? FORM` or `! FORM`. The sentence below the stage must
-    /// take the form after `?`, and any statement the one after `!`.
+    /// A line of a script is an action, `> THING OFFER`, a time such as `9 s`, `? FORM` or `!
+    /// FORM`. The sentence below the stage must take the form after `?`, and any statement the one
+    /// after `!`.
     @ParameterizedTest
     @MethodSource("dev.vitrine.model.truth.Situations#chosen")
     void knownSituationsAreExplained(String name, String script) throws IOException {
@@ -108,8 +109,13 @@ final class TruthTest {
                         new Expectation(
                                 line.startsWith("?") ? Expected.SENTENCE : Expected.STATEMENT,
                                 line.substring(2)));
+            } else if (line.matches("\\d+ s")) {
+                watch(1_000 * Long.parseLong(line.replace(" s", "")));
             } else {
-                CompletableFuture<Boolean> effect = play.act(line);
+                CompletableFuture<Boolean> effect =
+                        line.startsWith("> ")
+                                ? play.choose(line.substring(2), watch(0).shown())
+                                : play.act(line);
                 do {
                     watch(0);
                 } while (!effect.isDone());

@@ -3,16 +3,21 @@ package dev.vitrine.run.player.replay;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.cluster.live.EventHub;
+import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.edit.ProposedFacts;
+import dev.vitrine.lesson.edit.StepOutcome;
 import dev.vitrine.model.fault.Fault;
 import dev.vitrine.model.projection.finding.Finding;
 import dev.vitrine.model.projection.finding.Findings;
 import dev.vitrine.model.projection.news.Headline;
 import dev.vitrine.model.projection.news.News;
 import dev.vitrine.model.projection.news.NewsFeed;
+import dev.vitrine.model.projection.outcome.ActionOutcome;
+import dev.vitrine.model.projection.outcome.Purpose;
+import dev.vitrine.model.projection.snapshot.LastAction;
 import dev.vitrine.model.projection.snapshot.Majority;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.run.player.Audience;
@@ -20,6 +25,7 @@ import dev.vitrine.run.player.Player;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
@@ -49,6 +55,7 @@ final class DraftRun implements Audience {
                 Player.open(lesson, lesson.timings(), new EventHub(), config -> config)) {
             DraftRun run = new DraftRun(player, onStep);
             player.setHurrying(true);
+            player.findLossesInEachStep();
             run.broken = player.play(run).broken().replaceFirst("\\.$", "");
             return run;
         }
@@ -116,6 +123,30 @@ final class DraftRun implements Audience {
 
     List<ProposedFacts.Fact> facts(int step) {
         return ProposedFacts.of(states.get(step), after(step));
+    }
+
+    List<StepOutcome> outcomes(int step) {
+        return StepOutcome.of(states.get(step), after(step));
+    }
+
+    /// The sentence on what a recorded action has changed for its subject here.
+    Optional<String> purpose(int step, LastAction action) {
+        return ActionOutcome.purposeIn(action, states.get(step), after(step))
+                .filter(each -> each.kind() != Purpose.Kind.STORED)
+                .map(each -> say(each.text()));
+    }
+
+    /// The first partition that has another leader because its preferred one is down.
+    Optional<TopicPartition> takenOver(int step) {
+        Snapshot now = after(step);
+        return now.partitionsOfUsers().stream()
+                .filter(each ->
+                        now.isUp(each.leader())
+                                && !now.isUp(each.preferredLeader())
+                                && Stream.ofNullable(states.get(step).partition(each.id()))
+                                        .anyMatch(was -> was.leader() == each.preferredLeader()))
+                .map(Snapshot.PartitionView::id)
+                .findFirst();
     }
 
     /// All that the window could say about a step at its end. What it would say comes first.

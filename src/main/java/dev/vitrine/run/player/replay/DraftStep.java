@@ -6,6 +6,7 @@ import dev.vitrine.lesson.Guidance;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.ViewDirective;
 import dev.vitrine.lesson.Wait;
+import dev.vitrine.lesson.edit.StepOutcome;
 import dev.vitrine.lesson.expression.TextWithValues;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 
@@ -14,13 +15,17 @@ import java.util.List;
 /// A step of a saved lesson before its trial runs.
 ///
 /// @param sentences what free play said after the action, the latest first
+/// @param outcomes what the action did to records in free play
 /// @param recorded the state of free play before the next action
 record DraftStep(
         String narration,
         List<Action> actions,
         List<Wait> waits,
         List<String> sentences,
+        List<StepOutcome> outcomes,
         Snapshot recorded) {
+    /// @param explanation as a lesson file has it
+
     Step with(List<Expectation> facts, String explanation) {
         return new Step(
                 TextWithValues.escaped(narration),
@@ -30,7 +35,7 @@ record DraftStep(
                 actions,
                 waits,
                 facts,
-                TextWithValues.escaped(explanation),
+                explanation,
                 "",
                 Guidance.NONE);
     }

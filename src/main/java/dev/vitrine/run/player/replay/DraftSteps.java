@@ -6,6 +6,7 @@ import dev.vitrine.cluster.workload.Administrator.Owner;
 import dev.vitrine.cluster.workload.LessonProducer;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Wait;
+import dev.vitrine.lesson.edit.StepOutcome;
 import dev.vitrine.lesson.expression.Conditions;
 import dev.vitrine.lesson.expression.Function;
 import dev.vitrine.lesson.expression.ParsedExpression;
@@ -13,10 +14,12 @@ import dev.vitrine.lesson.file.LessonSchema;
 import dev.vitrine.model.projection.finding.Findings;
 import dev.vitrine.model.projection.news.Headline;
 import dev.vitrine.model.projection.news.NewsFeed;
+import dev.vitrine.model.projection.outcome.RecordEffect;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.run.action.ActionLog.Done;
+import dev.vitrine.support.text.Message;
 
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -31,6 +34,9 @@ import java.util.stream.Stream;
 final class DraftSteps {
     /// A producer with a rate sends the records of at most this time in one step.
     private static final int RATE_SECONDS_MAX = 6;
+
+    /// The same in a step whose outcome depends on the number of records.
+    private static final int OUTCOME_SECONDS_MAX = 60;
 
     private static final int RECORDS_MAX = 600;
 
@@ -131,27 +137,52 @@ final class DraftSteps {
 
     private void addStep(String sentence, List<Action> own, long atMs, long untilMs) {
         Snapshot after = session.past().apply(untilMs);
-        Action settle =
-                new Action.Settle(
-                        after.groups().stream()
-                                .allMatch(each ->
-                                        each.members().isEmpty()
-                                                || each.totalLag() <= KEPT_UP_LAG_MAX));
-        List<Action> sends = sends(untilMs - atMs, after);
+        List<StepOutcome> outcomes = StepOutcome.ofFreePlay(session.past().apply(atMs - 1), after);
+        boolean keepsUp =
+                after.groups().stream()
+                        .allMatch(each ->
+                                each.members().isEmpty() || each.totalLag() <= KEPT_UP_LAG_MAX);
+        Action settle = new Action.Settle(keepsUp);
+        // A lag of running consumers comes from two rates, so the records must keep theirs.
+        boolean isPaced =
+                (!keepsUp || has(outcomes, RecordEffect.Kind.LAG_FELL))
+                        && after.clients().stream()
+                                .anyMatch(each ->
+                                        each.isHere()
+                                                && each.consumes()
+                                                && !paused.contains(each.name()));
+        int secondsMax =
+                isPaced || outcomes.stream().anyMatch(each -> each.effect().kind().isHarm())
+                        ? OUTCOME_SECONDS_MAX
+                        : RATE_SECONDS_MAX;
+        List<Action> sends =
+                sends(Math.min(secondsMax, (untilMs - atMs) / 1_000.0), isPaced, after);
         List<Action> actions = new ArrayList<>(own);
-        if (!sends.isEmpty() && own.stream().noneMatch(Action.Break.class::isInstance)) {
-            // A consumer must have its partitions before the records come.
+        if (!sends.isEmpty()
+                && !isPaced
+                && (own.stream().noneMatch(DraftSteps::breaks)
+                        || has(outcomes, RecordEffect.Kind.REFUSED))) {
+            // A consumer must have its partitions before the records come, and a leader must know
+            // who is in sync.
             actions.add(new Action.Settle(false));
         }
         actions.addAll(sends);
-        actions.add(settle);
+        if (!isPaced
+                || sends.isEmpty()
+                || outcomes.stream().noneMatch(each -> each.effect().kind().isOfLag())) {
+            actions.add(settle);
+        }
         if (!own.isEmpty() || !sends.isEmpty()) {
             add(
                     ((own.isEmpty() ? "" : sentence) + " " + ActionSentence.of(sends, after))
                             .strip(),
                     actions,
-                    deletions(own, atMs, after),
+                    Stream.concat(
+                                    deletions(own, atMs, after).stream(),
+                                    outcomes.stream().flatMap(each -> each.lateWait().stream()))
+                            .toList(),
                     sentences(atMs, untilMs),
+                    outcomes,
                     after);
         }
         List<Action> others = topics.changesIn(after);
@@ -159,6 +190,7 @@ final class DraftSteps {
             add(
                     ActionSentence.of(others, after),
                     Stream.concat(others.stream(), Stream.of(settle)).toList(),
+                    List.of(),
                     List.of(),
                     List.of(),
                     after);
@@ -171,6 +203,7 @@ final class DraftSteps {
             List<Action> actions,
             List<Wait> waits,
             List<String> sentences,
+            List<StepOutcome> outcomes,
             Snapshot after) {
         for (int from = 0; from < actions.size(); from += LessonSchema.ITEMS_MAX) {
             steps.add(
@@ -184,22 +217,38 @@ final class DraftSteps {
                                                     from + LessonSchema.ITEMS_MAX))),
                             waits,
                             sentences,
+                            outcomes,
                             after));
         }
     }
 
-    private List<Action> sends(long ms, Snapshot after) {
+    private static boolean has(List<StepOutcome> outcomes, RecordEffect.Kind kind) {
+        return outcomes.stream().anyMatch(each -> each.effect().kind() == kind);
+    }
+
+    private static boolean breaks(Action action) {
+        return action instanceof Action.Break it
+                && !it.template().fault().description(_ -> Message.EMPTY).isRepair();
+    }
+
+    private List<Action> sends(double seconds, boolean isPaced, Snapshot after) {
         List<Action> sends = new ArrayList<>();
         rates.forEach((name, rate) -> {
-            int records =
-                    (int)
-                            Math.min(
-                                    RECORDS_MAX,
-                                    Math.ceil(rate * Math.min(RATE_SECONDS_MAX, ms / 1_000.0)));
+            int records = (int) Math.min(RECORDS_MAX, Math.ceil(rate * seconds));
             if (records > 0
                     && !paused.contains(name)
                     && Stream.ofNullable(after.client(name)).anyMatch(ClientView::isHere)) {
-                sends.add(new Action.Send(name, records, LessonProducer.AS_PLANNED));
+                sends.add(
+                        new Action.Send(name, records, LessonProducer.AS_PLANNED)
+                                .with(
+                                        records,
+                                        isPaced
+                                                ? (int)
+                                                        (1_000
+                                                                * Math.min(
+                                                                        1 / rate,
+                                                                        OUTCOME_SECONDS_MAX))
+                                                : 0));
             }
         });
         return sends;
@@ -241,7 +290,7 @@ final class DraftSteps {
         for (long ms = Math.min(untilMs, atMs + ANSWER_MS_MAX); ms > atMs; ms -= LOOK_MS) {
             Snapshot then = session.past().apply(ms);
             Headline.of(then, new NewsFeed().of(then), Findings.of(then))
-                    .filter(each -> each.atMs() >= atMs)
+                    .filter(each -> each.effect() == null && each.atMs() >= atMs)
                     .ifPresent(each -> said.add(say(each.text())));
         }
         return said;
