@@ -2,11 +2,17 @@ package dev.vitrine.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
 import dev.vitrine.Sweep;
 import dev.vitrine.cluster.live.EventHub;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Outcome;
 import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.edit.ProposedFacts;
+import dev.vitrine.lesson.edit.ProposedQuestions;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.lesson.file.LessonReader;
 import dev.vitrine.model.projection.snapshot.Snapshot;
@@ -14,6 +20,7 @@ import dev.vitrine.run.player.Audience;
 import dev.vitrine.run.player.Player;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.slide.LiveLesson;
+import dev.vitrine.ui.slide.PlayedSteps;
 import dev.vitrine.ui.still.PictureFaults;
 import dev.vitrine.ui.still.ReferenceCheck;
 
@@ -30,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
@@ -96,7 +104,20 @@ final class StoriesJourneyTest {
         assertThat(lesson.allSteps())
                 .hasSize(4)
                 .element(1)
-                .returns("shop runs again, now with acks=1.", Lesson.Step::explanation);
+                .returns(
+                        "shop runs again, now with acks=1, idempotence=off.",
+                        Lesson.Step::explanation);
+        try (PlayedSteps inEditor = new PlayedSteps(LessonReader.read(withoutChecks("lost")))) {
+            inEditor.play(() -> {});
+            Snapshot before = inEditor.results().get(2).before().left();
+            Snapshot after = inEditor.results().get(2).after().left();
+            assertThat(ProposedFacts.ofRecords(before, after))
+                    .map(ProposedFacts.Fact::text)
+                    .contains("Acknowledged records of orders are lost.")
+                    .doesNotContain("No acknowledged record of orders is lost.");
+            assertThat(ProposedQuestions.of(before, after).getFirst().path("number").asText())
+                    .isEqualTo("lost(orders)");
+        }
     }
 
     @Test
@@ -151,6 +172,15 @@ final class StoriesJourneyTest {
         open.submit("#ask-retention");
         said("deleted \\d+ records that kitchen had not read");
         check("deleted", "deletedUnread(kitchen)", Sign.MISSED, "pauseClient", "resumeClient");
+    }
+
+    /// Without facts and references, which would make the player search for lost records anyway.
+    private Path withoutChecks(String story) throws IOException {
+        JsonNode json =
+                new ObjectMapper().readTree(Path.of("target", "stories", story + ".json").toFile());
+        json.findParents("act")
+                .forEach(step -> ((ObjectNode) step).remove(List.of("expect", "explain")));
+        return Files.writeString(home.resolve("plain.json"), json.toString());
     }
 
     private void press(String element) {

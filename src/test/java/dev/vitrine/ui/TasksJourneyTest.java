@@ -287,6 +287,12 @@ final class TasksJourneyTest {
         said("Broker 4 has no replica");
         open.drag("replica-orders-0@2", () -> open.cornerOf("broker-4"));
         until("the move", _ -> orders(0).replicas().equals(List.of(1, 4, 3)));
+        // Broker 4 replaces a preferred leader that does not lead.
+        onStage("kill-2");
+        until("a failover", _ -> orders(1).leader() == 3);
+        onStage("restart-2");
+        said("in sync again");
+        until("all in sync", now -> now.underReplicated() == 0);
         open.drag("replica-orders-1@2", () -> open.cornerOf("broker-4"));
         remedy("Let broker 4 lead");
         until("broker 4 leads", _ -> orders(1).leader() == 4);
