@@ -85,6 +85,21 @@ final class ComposeFileTest {
     }
 
     @Test
+    void aServiceThatCreatesTopicsIsNamedBeforeTheSkippedOnes() throws IOException {
+        String file = TWO_BROKERS.formatted(19092, 39092);
+        setup(file);
+        assertThat(said).noneMatch(each -> each.contains("--create"));
+        said.clear();
+        setup(file.replace("--list", "--create --topic orders"));
+        assertThat(String.join("\n", said))
+                .containsSubsequence(
+                        "your topics are missing",
+                        "kafka-topics --create for setup",
+                        "no container starts",
+                        "skipped");
+    }
+
+    @Test
     @Tag("slow")
     void brokersAdvertiseTheirPublishedPortsOnThisComputer() throws IOException {
         int first = FreePorts.three();

@@ -67,6 +67,10 @@ public final class ComposeFile {
         nodes.forEach(each -> notices.addAll(each.notices()));
         listeners = brokers.stream().map(it -> new ComposeListeners(file.toString(), it)).toList();
         remark(
+                "your topics are missing until you create them, because Vitrine does not run"
+                        + " kafka-topics --create for ",
+                services.stream().filter(ComposeService::createsTopics).map(ComposeService::name));
+        remark(
                 "no container starts; Vitrine takes the place of ",
                 nodes.stream().map(ComposeService::name));
         remark(

@@ -175,6 +175,16 @@ final class ComposeService {
         }
     }
 
+    /// Whether its command creates topics. A script in another file is not read.
+    boolean createsTopics() {
+        String command =
+                Stream.of("entrypoint", "command")
+                        .flatMap(field -> items(fields.get(field)).stream())
+                        .map(this::written)
+                        .collect(Collectors.joining(" "));
+        return command.contains("kafka-topics") && command.contains("--create");
+    }
+
     private String readCommand(String field) {
         String command =
                 items(fields.get(field)).stream()
