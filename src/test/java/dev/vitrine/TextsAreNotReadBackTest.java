@@ -65,6 +65,11 @@ final class TextsAreNotReadBackTest {
                     Map.entry(
                             "run.player.replay.LessonFromSession",
                             "the name of a partition, to make it a reference"),
+                    Map.entry("model.projection.account.Account", "Kafka's names of errors"),
+                    Map.entry(
+                            "model.projection.account.Departure",
+                            "the name of a setting, and the reason that Kafka's client sends"),
+                    Map.entry("model.projection.account.Library", "the name of a client's library"),
                     Map.entry("model.projection.Keyframe", "names of the JDK's classes"),
                     Map.entry(
                             "model.projection.invariant.ClientInvariants",

@@ -4,7 +4,6 @@ import dev.vitrine.cluster.live.Subscription;
 import dev.vitrine.engine.event.Event;
 import dev.vitrine.model.projection.Projector;
 import dev.vitrine.model.projection.finding.FindingLines;
-import dev.vitrine.model.projection.finding.Findings;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.support.failure.Failures;
@@ -53,13 +52,7 @@ final class ServedEvents {
         if (subjects.isEmpty()) {
             return List.of("refused: no client, group, topic or broker is called " + name);
         }
-        Findings findings = Findings.of(now);
-        return Stream.concat(
-                        subjects.stream()
-                                .flatMap(each -> findings.about(each).stream())
-                                .map(FindingLines::of)
-                                .distinct(),
-                        Stream.of("done: why"))
+        return Stream.concat(FindingLines.why(now, subjects).stream(), Stream.of("done: why"))
                 .toList();
     }
 }

@@ -108,6 +108,7 @@ final class TextTests implements TestListener, AutoCloseable {
             output.subList(Math.max(0, output.size() - LINES_MAX), output.size())
                     .forEach(this::print);
         }
+        result.account().forEach(line -> print(INDENT + line));
     }
 
     @Override

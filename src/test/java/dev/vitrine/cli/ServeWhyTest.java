@@ -14,7 +14,10 @@ final class ServeWhyTest {
     @Test
     void whyPrintsTheFindingsOfTheClusterOrOfOneThing(@TempDir Path folder) throws IOException {
         try (Served served = Served.alone(folder)) {
-            assertThat(served.answers("why")).containsExactly("done: why");
+            assertThat(served.answers("why"))
+                    .hasSize(4)
+                    .startsWith("note: No problem was found.", "note: No client has connected.")
+                    .endsWith("done: why");
             served.answer("{\"createTopic\": {\"name\": \"orders\", \"partitions\": 1}}");
             served.answer("kill 1");
 

@@ -12,6 +12,7 @@ import dev.vitrine.lesson.Wait;
 import dev.vitrine.lesson.expression.Results;
 import dev.vitrine.lesson.expression.Results.Mismatch;
 import dev.vitrine.model.fault.Fault;
+import dev.vitrine.model.projection.account.Account;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.run.action.ActionLog;
 import dev.vitrine.run.player.Audience;
@@ -27,6 +28,9 @@ import java.util.concurrent.TimeUnit;
 
 /// Plays one test with the student's program, and finds its verdict.
 final class ProgramTest implements Audience, AutoCloseable {
+    /// A program that makes a client for each record has many.
+    private static final int ACCOUNTS_MAX = 4;
+
     private final int number;
     private final Player player;
     private final Exercise exercise;
@@ -42,6 +46,7 @@ final class ProgramTest implements Audience, AutoCloseable {
     private @Nullable Wait awaited;
 
     private String explanation = "";
+    private List<String> account = List.of();
     private @Nullable Failure failure;
     private List<Mismatch> findings = List.of();
 
@@ -70,7 +75,8 @@ final class ProgramTest implements Audience, AutoCloseable {
                 findings,
                 momentMs,
                 outcome.tookMs(),
-                output.kept());
+                output.kept(),
+                account);
     }
 
     private long momentMs() {
@@ -121,6 +127,15 @@ final class ProgramTest implements Audience, AutoCloseable {
         Snapshot now = player.now();
         Results results = program.facts(now).results(exercise.writes());
         failure = program.failure().orElseGet(() -> failureOf(outcome, now));
+        if (failure != null) {
+            account =
+                    now.usage().accounts().all().keySet().stream()
+                            .filter(id -> player.run().executor().startOf(id).isEmpty())
+                            .limit(ACCOUNTS_MAX)
+                            .flatMap(id -> Account.of(now, id).stream())
+                            .map(line -> ProgramOutput.printable(say(line.whole())))
+                            .toList();
+        }
         if (results != null) {
             findings = results.findings().stream().filter(this::isReported).toList();
         }

@@ -18,6 +18,7 @@ import java.util.List;
 ///   or a broker, or released what it had held; otherwise the end of the test
 /// @param tookMs in the cluster's time
 /// @param output the last events of the program, at most [ProgramOutput#KEPT_MAX]
+/// @param account after a failure, the accounts of the program's clients, line by line
 public record TestResult(
         int number,
         String title,
@@ -27,7 +28,8 @@ public record TestResult(
         List<Mismatch> findings,
         long momentMs,
         long tookMs,
-        List<ProgramEvent> output) {
+        List<ProgramEvent> output,
+        List<String> account) {
 
     static TestResult notRun(int number, String title) {
         return new TestResult(
@@ -39,6 +41,7 @@ public record TestResult(
                 List.of(),
                 0,
                 0,
+                List.of(),
                 List.of());
     }
 

@@ -58,7 +58,8 @@ public final class RecordingFile {
     ///   paused
     /// - 17: has `ActionBegan`, `ActionEnded`, `ClusterContinued`, and the offsets that a consumer
     ///   read
-    static final int VERSION = 17;
+    /// - 18: has `ClientDeclared`, and the age of the records in a request
+    static final int VERSION = 18;
 
     /// The oldest version that can be read: the first release.
     static final int OLDEST = 3;

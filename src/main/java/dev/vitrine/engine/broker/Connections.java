@@ -17,6 +17,7 @@ import dev.vitrine.engine.security.Authorizer;
 import dev.vitrine.engine.security.LoginRules;
 import dev.vitrine.engine.security.PlainUsers;
 import dev.vitrine.engine.security.ScramUsers;
+import dev.vitrine.engine.wire.Declarations;
 import dev.vitrine.engine.wire.ErrorCodes;
 import dev.vitrine.engine.wire.Frames;
 import dev.vitrine.engine.wire.MalformedFrame;
@@ -66,6 +67,7 @@ final class Connections implements ApiRequest.Answer {
     private static final class Connection {
         final Peer.Inbound peer;
         final OffsetUses offsets = new OffsetUses();
+        final Declarations declarations = new Declarations();
         boolean named;
         int fromNode = Event.OUTSIDE;
         String clientId = "";
@@ -207,10 +209,15 @@ final class Connections implements ApiRequest.Answer {
                         about.partitions(),
                         about.group(),
                         about.topics(),
-                        connection.fromNode == Event.OUTSIDE ? Senders.of(request.body()) : null));
+                        connection.fromNode == Event.OUTSIDE
+                                ? Senders.of(request.body(), env.clock().dateMs())
+                                : null));
         ApiRequest call =
                 new ApiRequest(request, id, connection.peer.address(), connection.caller(), this);
         connection.call = call;
+        if (connection.fromNode == Event.OUTSIDE && !call.isOfObserver()) {
+            emitDeclared(id, connection, request);
+        }
         env.transport().mute(id);
         String chosen = chosenError(connection, call);
         connection.isFailed = !chosen.isEmpty();
@@ -218,6 +225,20 @@ final class Connections implements ApiRequest.Answer {
             handler.fail(call, Errors.valueOf(chosen));
         } else {
             handler.handle(call);
+        }
+    }
+
+    private void emitDeclared(long id, Connection connection, Frames.Request request) {
+        Declarations.Declared news = connection.declarations.next(request.body());
+        if (news != null) {
+            events.accept(
+                    new Event.ClientDeclared(
+                            nodeId,
+                            now(),
+                            id,
+                            connection.clientId,
+                            news.settings(),
+                            news.subscription()));
         }
     }
 

@@ -859,22 +859,51 @@ public sealed interface Event {
     /// @param acks of a Produce request: `0`, `1` or `all`
     /// @param sessionTimeoutMs of a JoinGroup request; otherwise 0, as in recordings up to version
     ///   12
+    /// @param ageMs of a Produce request: the time since the timestamp of its oldest batch;
+    ///   otherwise null
     record Sender(
             String memberId,
             String transactionalId,
             long producerId,
             String acks,
-            int sessionTimeoutMs) {
+            int sessionTimeoutMs,
+            @Nullable Long ageMs) {
         public static final long NO_PRODUCER_ID = -1;
 
         public Sender(String memberId, String transactionalId, long producerId, String acks) {
             this(memberId, transactionalId, producerId, acks, 0);
         }
 
+        public Sender(
+                String memberId,
+                String transactionalId,
+                long producerId,
+                String acks,
+                int sessionTimeoutMs) {
+            this(memberId, transactionalId, producerId, acks, sessionTimeoutMs, null);
+        }
+
+        public Sender withAge(long ms) {
+            return new Sender(memberId, transactionalId, producerId, acks, sessionTimeoutMs, ms);
+        }
+
         public static Sender member(String id) {
             return new Sender(id, "", NO_PRODUCER_ID, "");
         }
     }
+
+    /// A request has shown settings of its client that its connection had not shown before.
+    ///
+    /// @param settings by their names in Kafka's Java client
+    /// @param subscription its topics; empty if the request names none
+    record ClientDeclared(
+            int node,
+            long atMs,
+            long connection,
+            String clientId,
+            Map<String, String> settings,
+            List<String> subscription)
+            implements Event {}
 
     /// Partitions, or topics, that one request names in its event.
     int PARTITIONS_NAMED_MAX = 64;

@@ -28,12 +28,20 @@ import org.apache.kafka.common.record.internal.Records;
 import org.jspecify.annotations.Nullable;
 
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /// What requests tell about the client that sent them. The batches of a request are not checked
 /// yet, so only fixed places of their headers are read.
 public final class Senders {
     private static final int PRODUCER_ID_OFFSET = 43;
+    private static final int BASE_TIMESTAMP_OFFSET = 27;
+    private static final int ATTRIBUTES_OFFSET = 21;
+    private static final int COMPRESSION_MASK = 7;
+
+    /// By their numbers in a batch.
+    private static final List<String> COMPRESSIONS = List.of("", "gzip", "snappy", "lz4", "zstd");
 
     private Senders() {}
 
@@ -66,8 +74,40 @@ public final class Senders {
         };
     }
 
+    /// The same, with the age of the records at a date.
+    public static @Nullable Sender of(ApiMessage request, long dateMs) {
+        Sender sender = of(request);
+        long oldestMs = Long.MAX_VALUE;
+        if (request instanceof ProduceRequestData produce) {
+            for (TopicProduceData topic : produce.topicData()) {
+                for (PartitionProduceData partition : topic.partitionData()) {
+                    ByteBuffer batch = batch(partition);
+                    oldestMs =
+                            batch == null
+                                    ? oldestMs
+                                    : Math.min(oldestMs, batch.getLong(BASE_TIMESTAMP_OFFSET));
+                }
+            }
+        }
+        return sender == null || oldestMs < 0 || oldestMs == Long.MAX_VALUE
+                ? sender
+                : sender.withAge(dateMs - oldestMs);
+    }
+
     private static Sender producer(@Nullable String transactionalId, long id, String acks) {
         return new Sender("", Objects.requireNonNullElse(transactionalId, ""), id, acks);
+    }
+
+    /// Of its first compressed batch; empty for none.
+    static String compression(ProduceRequestData request) {
+        return request.topicData().stream()
+                .flatMap(topic -> topic.partitionData().stream())
+                .flatMap(partition -> Stream.ofNullable(batch(partition)))
+                .map(batch -> batch.getShort(ATTRIBUTES_OFFSET) & COMPRESSION_MASK)
+                .filter(number -> number > 0 && number < COMPRESSIONS.size())
+                .findFirst()
+                .map(COMPRESSIONS::get)
+                .orElse("");
     }
 
     private static long producerId(ProduceRequestData request) {

@@ -3,6 +3,8 @@ package dev.vitrine.model.projection;
 import dev.vitrine.engine.event.Event;
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.model.fault.Fault;
+import dev.vitrine.model.projection.fold.AbortedRecordsFold;
+import dev.vitrine.model.projection.fold.AccountsFold;
 import dev.vitrine.model.projection.fold.ActivityLog;
 import dev.vitrine.model.projection.fold.ClientMetadataFold;
 import dev.vitrine.model.projection.fold.ClientNames;
@@ -61,11 +63,13 @@ public final class Projector implements Copyable {
     private final FrameTrafficFold traffic = new FrameTrafficFold();
     private final GroupsFold groups = new GroupsFold(activity, topics, runs);
     private final TransactionsFold transactions = new TransactionsFold(activity);
-    private final UsageFold usage = new UsageFold(clients, topics, groups);
+    private final AbortedRecordsFold aborted = new AbortedRecordsFold();
+    private final AccountsFold accounts = new AccountsFold(groups, aborted);
+    private final UsageFold usage = new UsageFold(clients, topics, groups, accounts);
     private final DiagnosticsFold diagnostics =
             new DiagnosticsFold(topics, groups, usage, activity);
     private final ClientMetadataFold clientMetadata = new ClientMetadataFold(topics, groups);
-    private final RecordTotalsFold totals = new RecordTotalsFold(topics, groups, usage);
+    private final RecordTotalsFold totals = new RecordTotalsFold(topics, groups, usage, aborted);
     private final LastActionFold actions = new LastActionFold();
     private final RefusalsFold refusals = new RefusalsFold();
     private @Nullable Refusal newestRefusal;
@@ -102,6 +106,8 @@ public final class Projector implements Copyable {
         }
         Event event = emitted;
         if (!groups.isOutdated(emitted)) {
+            aborted.apply(emitted);
+            accounts.apply(emitted);
             event = names.named(emitted, this::known);
             usage.apply(event);
             if (isForPictures) {
@@ -303,6 +309,7 @@ public final class Projector implements Copyable {
                 traffic.movedOn(e).ifPresent(deliveries::lost);
             }
             case Event.FrameRefused e -> {}
+            case Event.ClientDeclared e -> {}
             case Event.ClientLoggedIn e -> {}
             case Event.LoginFailed e -> {}
             case Event.AccessDenied e -> {}

@@ -100,6 +100,10 @@ final class ResultList extends ScrollPane {
         if (isShown && !result.detail().isEmpty()) {
             words.getChildren().add(PanelParts.text(result.detail(), "v-result-detail"));
         }
+        if (isShown && !result.account().isEmpty()) {
+            words.getChildren()
+                    .add(PanelParts.text(String.join("\n", result.account()), "v-muted"));
+        }
         return face;
     }
 

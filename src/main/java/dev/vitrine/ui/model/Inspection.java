@@ -15,24 +15,30 @@ import java.util.List;
 /// @param partition whose logs are drawn; null for other items
 /// @param tables in order
 /// @param findings conflicting settings
+/// @param account the lines of a client
 public record Inspection(
         String kind,
         String title,
         List<Detail> details,
         @Nullable PartitionView partition,
         List<Table> tables,
-        List<ConfigWarnings.Warning> findings) {
+        List<ConfigWarnings.Warning> findings,
+        List<String> account) {
     Inspection(
             String kind,
             String title,
             List<Detail> details,
             @Nullable PartitionView partition,
             List<Table> tables) {
-        this(kind, title, details, partition, tables, List.of());
+        this(kind, title, details, partition, tables, List.of(), List.of());
     }
 
     Inspection with(List<ConfigWarnings.Warning> found) {
-        return new Inspection(kind, title, details, partition, tables, List.copyOf(found));
+        return new Inspection(kind, title, details, partition, tables, List.copyOf(found), account);
+    }
+
+    Inspection withAccount(List<String> lines) {
+        return new Inspection(kind, title, details, partition, tables, findings, lines);
     }
 
     Inspection with(List<Detail> moreDetails, List<Table> moreTables) {
@@ -40,7 +46,7 @@ public record Inspection(
         allDetails.addAll(moreDetails);
         List<Table> allTables = new ArrayList<>(tables);
         allTables.addAll(moreTables);
-        return new Inspection(kind, title, allDetails, partition, allTables, findings);
+        return new Inspection(kind, title, allDetails, partition, allTables, findings, account);
     }
 
     /// Maximum rows of a table. The others are only counted.

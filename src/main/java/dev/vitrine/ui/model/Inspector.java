@@ -6,6 +6,7 @@ import dev.vitrine.cluster.workload.BatchSettings;
 import dev.vitrine.engine.event.Event;
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.model.fault.Fault;
+import dev.vitrine.model.projection.account.Account;
 import dev.vitrine.model.projection.snapshot.ClusterCounts;
 import dev.vitrine.model.projection.snapshot.GroupProtocol;
 import dev.vitrine.model.projection.snapshot.Majority;
@@ -74,7 +75,14 @@ record Inspector(
         return found == null
                 ? rights.addTo(cluster(), null)
                 : rights.addTo(found, subject)
-                        .with(new ConfigWarnings(snapshot, brokerSettings).of(subject));
+                        .with(new ConfigWarnings(snapshot, brokerSettings).of(subject))
+                        .withAccount(
+                                subject instanceof Subject.OfClient
+                                                || subject instanceof Subject.OfMember
+                                        ? Account.of(snapshot, found.title()).stream()
+                                                .map(line -> say(line.whole()))
+                                                .toList()
+                                        : List.of());
     }
 
     /// A request has its own view. The inspector shows its partition, or else its sender.

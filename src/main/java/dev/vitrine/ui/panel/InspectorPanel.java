@@ -64,6 +64,7 @@ public final class InspectorPanel extends VBox {
     @FXML private FlowPane findings;
     @FXML private VBox replicas;
     @FXML private VBox tables;
+    @FXML private VBox account;
     private final WindowModel model;
 
     private final DetailGrid details = new DetailGrid();
@@ -114,6 +115,7 @@ public final class InspectorPanel extends VBox {
     private void show(Inspection inspection) {
         kind.setAccessibleText(inspection.kind());
         title.setText(inspection.title());
+        showAccount(inspection.account());
         details.show(inspection.details());
         buttons.show(model.selectionProperty().get());
         PartitionView partition = inspection.partition();
@@ -141,6 +143,18 @@ public final class InspectorPanel extends VBox {
                     : null;
         }
         return owner;
+    }
+
+    private void showAccount(List<String> lines) {
+        List<Node> labels = account.getChildren();
+        labels.subList(Math.min(lines.size(), labels.size()), labels.size()).clear();
+        for (int i = 0; i < lines.size(); i++) {
+            if (i == labels.size()) {
+                labels.add(PanelParts.text(""));
+            }
+            ((Label) labels.get(i)).setText(lines.get(i));
+        }
+        PanelParts.show(account, !lines.isEmpty());
     }
 
     private void showFindings(List<ConfigWarnings.Warning> found) {

@@ -45,6 +45,7 @@ final class ExerciseReportTest {
                                     List.of(),
                                     0,
                                     1_500,
+                                    List.of(),
                                     List.of()),
                             new TestResult(
                                     2,
@@ -55,7 +56,8 @@ final class ExerciseReportTest {
                                     List.of(DOUBLED, LOST),
                                     0,
                                     250,
-                                    List.of(new ProgramEvent.Printed("]]> <b>"))),
+                                    List.of(new ProgramEvent.Printed("]]> <b>")),
+                                    List.of()),
                             TestResult.notRun(3, "Later")));
 
     @Test

@@ -116,6 +116,12 @@ final class VerdictsTest {
                     .as("test %s of %s: %s %s", result.number(), example, said, result.output())
                     .isEqualTo(example.verdict());
             assertThat(said).contains(example.reason());
+            if (result.passed()) {
+                assertThat(result.account()).isEmpty();
+            } else {
+                assertThat(String.join("\n", result.account()))
+                        .containsPattern("It (wrote|fetched|opened) ");
+            }
             if (!result.passed()) {
                 assertThat(example.failingTest())
                         .as(said)

@@ -224,7 +224,7 @@ final class FindingClaims {
                 (it, truth) -> truth.isRebalancing(it.word(1)));
         claims.add(
                 "finding REJOINS",
-                "@ has left the group @ and joined it again # times",
+                "@ has joined the group @ again # times. .*",
                 (it, truth) ->
                         truth.history.count(it.word(1) + " joined " + it.word(2), 0)
                                 > it.number(3));
@@ -309,6 +309,12 @@ final class FindingClaims {
                                         truth.silentMs(it.word(1), "ShareFetch"))
                                 >= it.number(2) * 1_000L);
         claims.add(
+                "finding COMMIT_STANDS",
+                "@ has fetched @ up to offset #, but the commit has stood at offset # .*",
+                (it, truth) ->
+                        truth.committed(it.group(), it.word(2)) == it.number(4)
+                                && it.number(3) < truth.highestEnd(it.word(2)));
+        claims.add(
                 "finding NEVER_COMMITTED",
                 "@ has fetched .*",
                 (it, truth) ->
@@ -355,6 +361,9 @@ final class FindingClaims {
     }
 
     private static void exempt(Claims claims) {
+        claims.exempt.put(
+                "finding UNREAD_SUBSCRIPTION",
+                "Kafka's own assignors do not cause it; see LookAlikesTest");
         Stream.of("NOT_WATCHED", "NO_ANSWER", "SEEN_UNHEALTHY", "SEEN_MOVING", "NOT_VISIBLE")
                 .forEach(each ->
                         claims.exempt.put(

@@ -67,6 +67,12 @@ final class JavaMistakes implements AutoCloseable {
             case "marker" -> marker();
             case "fenced" -> fenced();
             case "nopoll" -> noPoll();
+            case "poison" -> stuckAt(5);
+            case "last" -> stuckAt(9);
+            case "seek" -> seekToEnd();
+            case "huge" -> tooLargeForTheClient();
+            case "chosen" -> choosePartition();
+            case "rare" -> commitRarely();
             case "rejoin" -> rejoin();
             case "range" -> outOfRange();
             case "grow" -> addPartitions();
@@ -118,6 +124,47 @@ final class JavaMistakes implements AutoCloseable {
         if (!isWrong) {
             polling.add(cook);
         }
+    }
+
+    /// Its work fails at one of ten records, again and again.
+    private void stuckAt(int offset) {
+        send(producer("shop"), 10, 5);
+        var cook = consumer("enable.auto.commit", "false");
+        while (cook.assignment().isEmpty() || cook.position(first) < 10) {
+            cook.poll(POLL);
+        }
+        cook.commitSync(Map.of(first, new OffsetAndMetadata(isWrong ? offset : 10)));
+        polling.add(cook);
+    }
+
+    private void seekToEnd() {
+        send(producer("shop"), 10, 5);
+        var cook = consumer();
+        cook.unsubscribe();
+        cook.assign(List.of(first));
+        if (isWrong) {
+            cook.seekToEnd(List.of(first));
+        }
+        polling.add(cook);
+    }
+
+    private void tooLargeForTheClient() {
+        try (var shop = producer("producer-1", "max.request.size", "1000")) {
+            send(shop, 1, isWrong ? 2_000 : 5);
+        }
+    }
+
+    private void choosePartition() throws Exception {
+        grow();
+        var shop = producer("shop");
+        for (int i = 0; i < 60; i++) {
+            shop.send(new ProducerRecord<>(name, isWrong ? 0 : i % 3, "key" + i, "tea")).get();
+        }
+    }
+
+    private void commitRarely() {
+        send(producer("shop"), 3, 5);
+        polling.add(consumer("auto.commit.interval.ms", isWrong ? "600000" : "500"));
     }
 
     private void rejoin() {

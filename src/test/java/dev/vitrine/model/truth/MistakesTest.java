@@ -11,6 +11,7 @@ import dev.vitrine.cluster.live.EventHub;
 import dev.vitrine.model.projection.finding.Finding;
 import dev.vitrine.model.projection.finding.FindingLines;
 import dev.vitrine.model.projection.finding.Findings;
+import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.run.player.SnapshotFeed;
 
 import org.apache.kafka.clients.admin.Admin;
@@ -71,6 +72,12 @@ final class MistakesTest {
             marker   LAG_OF_MARKERS       lag of 1
             fenced   FENCED               transactional.id
             nopoll   NOT_FETCHING         poll
+            poison   COMMIT_STANDS        up to offset 9, .* at offset 5 .*fail again.*slow
+            seek     BEGAN_AT_END         a seek to the end
+            huge     LEFT_WITHOUT_SENDING failed inside the client
+            chosen   HOT_PARTITION        the program chooses the partition
+            last     COMMITS_ONE_BEHIND   has not finished it
+            rare     NEVER_COMMITTED      off or rare
             rejoin   REJOINS              max.poll.interval.ms
             range    JUMPED               offset 2.*jumped to 6.*retention.ms.*auto.offset.reset
             grow     KEY_MOVED            from 1 to 3 partitions
@@ -192,7 +199,11 @@ final class MistakesTest {
                         && !(work.stream().allMatch(Future::isDone)
                                 && all.stream().allMatch(this::isFound))) {
                     LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(LOOK_MS));
-                    seen.addAll(Findings.of(feed.now()).all());
+                    Findings found = Findings.of(feed.now());
+                    seen.addAll(found.all());
+                    // An open segment is said only on request.
+                    Stream.of("compact-wrong", "compact-right")
+                            .forEach(topic -> seen.addAll(found.about(new Subject.OfTopic(topic))));
                 }
                 work.forEach(each -> each.getNow(null));
             } finally {

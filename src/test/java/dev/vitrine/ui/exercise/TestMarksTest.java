@@ -29,7 +29,17 @@ class TestMarksTest {
     private static TestMarks marks(Verdict verdict, List<Lag> atKill, Mismatch... findings) {
         return new TestMarks(
                 new Exercise(List.of(), List.of(), "orders", "bills", "billing", ""),
-                new TestResult(1, "", verdict, "", "", List.of(findings), MOMENT_MS, 0, List.of()),
+                new TestResult(
+                        1,
+                        "",
+                        verdict,
+                        "",
+                        "",
+                        List.of(findings),
+                        MOMENT_MS,
+                        0,
+                        List.of(),
+                        List.of()),
                 atKill);
     }
 

@@ -5,7 +5,10 @@ import static dev.vitrine.model.projection.snapshot.ClientActivity.NEVER;
 import dev.vitrine.engine.event.Event;
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.engine.event.TransactionState;
+import dev.vitrine.model.projection.account.Departure;
+import dev.vitrine.model.projection.account.Library;
 import dev.vitrine.model.projection.finding.Finding.Kind;
+import dev.vitrine.model.projection.snapshot.Accounts;
 import dev.vitrine.model.projection.snapshot.ClientActivity;
 import dev.vitrine.model.projection.snapshot.ClientRole;
 import dev.vitrine.model.projection.snapshot.FetchPosition;
@@ -39,6 +42,9 @@ record ConsumerFindings(Snapshot now, Waits waits, ClientActivity client) {
     /// How long a jump, or the last of several rejoins, counts.
     private static final long RECENT_MS = 30_000;
 
+    /// More than two of Kafka's intervals between automatic commits.
+    private static final long STANDS_MS = 11_000;
+
     private static final String RESET = "auto.offset.reset";
 
     Stream<Finding> find() {
@@ -51,7 +57,7 @@ record ConsumerFindings(Snapshot now, Waits waits, ClientActivity client) {
                         jumped(),
                         heldBack(),
                         rejoins(),
-                        paused().or(this::notFetching),
+                        paused().or(this::commitStands).or(this::notFetching),
                         neverCommitted(),
                         oneBehind())
                 .flatMap(Optional::stream);
@@ -123,10 +129,10 @@ record ConsumerFindings(Snapshot now, Waits waits, ClientActivity client) {
                                         offsets),
                                 late)
                         .decidedBy(
-                                RESET,
+                                spelled(RESET),
                                 Message.of(
                                         "It asked for the end of the log. auto.offset.reset=latest"
-                                                + " does that; earliest reads from the start.")));
+                                                + " does that, and so does a seek to the end.")));
     }
 
     private Optional<Finding> allCommitted() {
@@ -153,7 +159,7 @@ record ConsumerFindings(Snapshot now, Waits waits, ClientActivity client) {
                                                 client.name(), client.group()),
                                         filled)
                                 .decidedBy(
-                                        "group.id",
+                                        spelled("group.id"),
                                         Message.of(
                                                 "A group continues at its commit. To read again,"
                                                         + " take a new group.id or reset the"
@@ -179,11 +185,12 @@ record ConsumerFindings(Snapshot now, Waits waits, ClientActivity client) {
                                                 client.name(), jump.from(), each.id(), jump.to()),
                                         List.of(each))
                                 .decidedBy(
-                                        RESET,
+                                        spelled(RESET),
                                         Message.of(
                                                 jump.from() < jump.to()
-                                                        ? "Old records get deleted, usually after"
-                                                                + " retention.ms. auto.offset.reset"
+                                                        ? "Old records were deleted, after"
+                                                                + " retention.ms, for their size or"
+                                                                + " on request. auto.offset.reset"
                                                                 + " decides where to go on."
                                                         : "That offset was beyond the end."
                                                                 + " auto.offset.reset decides where"
@@ -244,6 +251,17 @@ record ConsumerFindings(Snapshot now, Waits waits, ClientActivity client) {
         return client.membership() == null || assigned().contains(id);
     }
 
+    private boolean isSubscribed(TopicPartition id) {
+        return now.usage()
+                .accounts()
+                .of(client.name())
+                .map(its ->
+                        its.subscribed().isEmpty()
+                                || its.subscribed().contains(id.topic())
+                                || its.subscribedEarlier().contains(id.topic()))
+                .orElse(true);
+    }
+
     private List<TopicPartition> assigned() {
         return Stream.ofNullable(now.group(client.group()))
                 .flatMap(group -> group.members().stream())
@@ -260,21 +278,69 @@ record ConsumerFindings(Snapshot now, Waits waits, ClientActivity client) {
                         || member.rejoins() < 2
                         || now.atMs() - member.rejoinedAtMs() >= RECENT_MS
                 ? Optional.empty()
-                : Optional.of(
-                        found(
-                                        Kind.REJOINS,
-                                        member.rejoinedAtMs(),
-                                        Message.of(
-                                                "%s has left the group %s and joined it again %s"
-                                                        + " times.",
-                                                client.name(), client.group(), member.rejoins()),
-                                        List.of())
-                                .decidedBy(
-                                        "max.poll.interval.ms",
-                                        Message.of(
-                                                "A consumer does that when its work between two"
-                                                        + " calls of poll() exceeds"
-                                                        + " max.poll.interval.ms.")));
+                : Departure.last(now, client.group(), client.name()::equals)
+                        .map(why ->
+                                found(
+                                                Kind.REJOINS,
+                                                member.rejoinedAtMs(),
+                                                Message.of(
+                                                        "%s has joined the group %s again %s times."
+                                                                + " The last time, %s.",
+                                                        client.name(),
+                                                        client.group(),
+                                                        member.rejoins(),
+                                                        why.what()),
+                                                List.of())
+                                        .decidedBy(why.setting(), why.advice()));
+    }
+
+    private String spelled(String setting) {
+        return Library.of(now, client.name()).spell(setting);
+    }
+
+    /// Compares what it has fetched with what its group has committed. Markers and aborted records
+    /// leave a gap that no program commits.
+    private Optional<Finding> commitStands() {
+        GroupView group = client.isInApp() || client.hasLeft() ? null : now.group(client.group());
+        for (Lag lag : group == null ? List.<Lag>of() : group.lags()) {
+            FetchPosition reading = client.readings().get(lag.id());
+            ReplicaView log = log(lag.id());
+            long fromMs =
+                    now.usage()
+                            .accounts()
+                            .aheadSinceMs()
+                            .getOrDefault(
+                                    new Accounts.Commit(client.group(), lag.id()), now.atMs());
+            if (reading == null
+                    || log == null
+                    || lag.committed() < reading.start()
+                    || reading.position() <= lag.committed() + 1
+                    || log.markersFrom(lag.committed()) > 0
+                    || !isOwn(lag.id())
+                    || now.atMs() - Math.max(fromMs, now.usage().completeFromMs()) < STANDS_MS) {
+                continue;
+            }
+            return Optional.of(
+                    found(
+                                    Kind.COMMIT_STANDS,
+                                    fromMs + STANDS_MS,
+                                    Message.of(
+                                            "%s has fetched %s up to offset %s, but the commit has"
+                                                    + " stood at offset %s for %s s.",
+                                            client.name(),
+                                            lag.id(),
+                                            reading.position() - 1,
+                                            lag.committed(),
+                                            (now.atMs() - fromMs) / 1_000),
+                                    List.of(reading))
+                            .decidedBy(
+                                    "",
+                                    Message.of(
+                                            "The record there may fail again and again, the work"
+                                                + " may be slow, or the program commits rarely. Its"
+                                                + " log would show an exception.")));
+        }
+        return Optional.empty();
     }
 
     private Optional<Finding> paused() {
@@ -306,7 +372,7 @@ record ConsumerFindings(Snapshot now, Waits waits, ClientActivity client) {
                         Math.max(client.fetchedAtMs(), group.past().states().getLast().fromMs()),
                         now.usage().completeFromMs());
         if (now.atMs() - lastMs < OVERDUE_MS
-                || assigned().isEmpty()
+                || assigned().stream().noneMatch(this::isSubscribed)
                 || !now.diagnostics().obstacles().linkFaults().isEmpty()
                 || !now.nodes().stream().allMatch(node -> waits.nodes().works(node.id()))) {
             return Optional.empty();
@@ -323,10 +389,11 @@ record ConsumerFindings(Snapshot now, Waits waits, ClientActivity client) {
                                         (now.atMs() - lastMs) / 1_000),
                                 List.of())
                         .decidedBy(
-                                "poll()",
+                                spelled("poll()"),
                                 Message.of(
-                                        "A consumer fetches more when its program has worked off"
-                                                + " its records and calls poll() again.")));
+                                        "Its program is busy, fails at one record, has paused, or"
+                                                + " no longer polls. Its log would show an"
+                                                + " exception.")));
     }
 
     private Optional<Finding> neverCommitted() {
@@ -350,10 +417,12 @@ record ConsumerFindings(Snapshot now, Waits waits, ClientActivity client) {
                                         client.name()),
                                 List.of())
                         .decidedBy(
-                                "enable.auto.commit",
+                                "",
                                 Message.of(
-                                        "So a restart does not continue where it stopped. With"
-                                                + " enable.auto.commit=false, call commit().")));
+                                        "So a restart does not continue where it stopped. It has"
+                                            + " not finished a record, it has failed, or automatic"
+                                            + " commits are off or rare (%s).",
+                                        spelled("enable.auto.commit"))));
     }
 
     /// A transactional producer commits for its consumer.
@@ -387,11 +456,11 @@ record ConsumerFindings(Snapshot now, Waits waits, ClientActivity client) {
                                                 client.name(), lag.id(), lag.committed()),
                                         List.of(reading))
                                 .decidedBy(
-                                        "commit()",
+                                        spelled("commit()"),
                                         Message.of(
-                                                "A commit names the next record to read. Commit the"
-                                                        + " last offset + 1, or that record comes"
-                                                        + " again.")));
+                                                "That record comes again. The program has not"
+                                                    + " finished it, or it commits the last offset"
+                                                    + " instead of that offset + 1.")));
             }
         }
         return Optional.empty();

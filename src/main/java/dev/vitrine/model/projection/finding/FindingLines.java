@@ -1,5 +1,6 @@
 package dev.vitrine.model.projection.finding;
 
+import dev.vitrine.model.projection.account.Account;
 import dev.vitrine.model.projection.snapshot.ClusterChange;
 import dev.vitrine.model.projection.snapshot.NumberedName;
 import dev.vitrine.model.projection.snapshot.Snapshot;
@@ -22,7 +23,8 @@ public final class FindingLines {
         List<Subject> all = new ArrayList<>();
         Stream.of(
                         now.clients().stream().map(ClientView::name),
-                        now.usage().clients().keySet().stream())
+                        now.usage().clients().keySet().stream(),
+                        now.usage().accounts().all().keySet().stream())
                 .flatMap(each -> each)
                 .distinct()
                 .filter(each -> each.equals(name) || NumberedName.clientIdOf(each).equals(name))
@@ -61,7 +63,47 @@ public final class FindingLines {
                 finding.kind().lesson().isEmpty()
                         ? ""
                         : " [lesson " + finding.kind().lesson() + "]";
-        return (finding.isProblem() ? "problem: " : "remark: ") + text.replaceAll("\\p{Cc}", "?");
+        return (finding.isProblem() ? "problem: " : "remark: ") + printable(text);
+    }
+
+    /// The findings about some things, and then the accounts of the clients among them. An answer
+    /// is never empty.
+    public static List<String> why(Snapshot now, List<Subject> subjects) {
+        Findings findings = Findings.of(now);
+        List<Finding> found =
+                subjects.stream().flatMap(each -> findings.about(each).stream()).toList();
+        List<String> lines =
+                new ArrayList<>(found.stream().map(FindingLines::of).distinct().toList());
+        subjects.stream()
+                .flatMap(each ->
+                        each instanceof Subject.OfClient(String name)
+                                ? Account.of(now, name).stream()
+                                : Stream.empty())
+                .map(line -> printable("account: " + line.whole()))
+                .distinct()
+                .forEach(lines::add);
+        if (lines.isEmpty()
+                || (subjects.contains(new Subject.OfCluster())
+                        && found.stream()
+                                .allMatch(each -> each.kind().level() == Finding.Level.DETAIL))) {
+            String clients =
+                    now.usage().accounts().all().values().stream()
+                            .map(each -> Account.name(each).toString())
+                            .collect(Collectors.joining(", "));
+            lines.add("note: No problem was found.");
+            lines.add(
+                    clients.isEmpty()
+                            ? "note: No client has connected."
+                            : printable("note: \"why NAME\" tells what a client did: " + clients));
+            lines.add(
+                    "note: A broker cannot see exceptions in a program, records that were never"
+                            + " sent, or what a program does with a record.");
+        }
+        return lines;
+    }
+
+    private static String printable(String text) {
+        return text.replaceAll("\\p{Cc}", "?");
     }
 
     /// Each reason, followed by its first causes.

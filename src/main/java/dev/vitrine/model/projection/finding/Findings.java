@@ -2,8 +2,12 @@ package dev.vitrine.model.projection.finding;
 
 import static dev.vitrine.model.projection.wait.PartitionWaits.subject;
 
+import dev.vitrine.engine.event.ActionKind;
 import dev.vitrine.model.projection.finding.Finding.Kind;
+import dev.vitrine.model.projection.snapshot.ChangeEffect;
+import dev.vitrine.model.projection.snapshot.ClusterChange;
 import dev.vitrine.model.projection.snapshot.Incident;
+import dev.vitrine.model.projection.snapshot.LastAction;
 import dev.vitrine.model.projection.snapshot.Observation;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.GroupView;
@@ -28,6 +32,9 @@ public final class Findings {
 
     private final List<Finding> all;
 
+    /// Also those that are said only when the user asks about their subject.
+    private final List<Finding> known;
+
     private Findings(Snapshot now) {
         this.now = now;
         waits = new Waits(now);
@@ -35,10 +42,11 @@ public final class Findings {
         if (seen != null) {
             ofCluster = List.of();
             all = new WatchedFindings(now, seen).find();
+            known = all;
             return;
         }
         ofCluster = new ClusterFindings(now, waits).find().toList();
-        all =
+        known =
                 Stream.of(
                                 ofCluster.stream(),
                                 new BrokerFindings(now).find(),
@@ -56,6 +64,28 @@ public final class Findings {
                         .flatMap(each -> each)
                         .sorted(Comparator.comparing(Finding::kind))
                         .toList();
+        all = known.stream().filter(this::isSaidUnasked).toList();
+    }
+
+    /// A broker without replicas and an open segment are usual. They matter after the user has
+    /// added or emptied the broker, or has changed the topic's settings.
+    private boolean isSaidUnasked(Finding finding) {
+        LastAction last = now.diagnostics().lastAction();
+        return switch (finding.kind()) {
+            case NO_REPLICAS ->
+                    (last != null && last.kind() == ActionKind.MOVE)
+                            || now.diagnostics().changes().stream()
+                                    .anyMatch(each ->
+                                            each.effect() instanceof ChangeEffect.Done
+                                                    && finding.about().equals(each.about()));
+            case OPEN_SEGMENT ->
+                    now.diagnostics().changes().stream()
+                            .anyMatch(each ->
+                                    each.kind() == ClusterChange.Kind.CONFIG
+                                            && each.about() instanceof Subject.OfTopic
+                                            && finding.concerns(each.about()));
+            default -> true;
+        };
     }
 
     public static Findings of(Snapshot now) {
@@ -81,7 +111,7 @@ public final class Findings {
         Subject asked = subject instanceof Subject.OfMember member ? clientOf(member) : subject;
         List<Wait> states = now.isWatched() ? List.of() : waits.of(asked);
         List<Finding> found = new ArrayList<>();
-        for (Finding each : all) {
+        for (Finding each : asked instanceof Subject.OfCluster ? all : known) {
             if (each.concerns(asked) && (states.isEmpty() || !ofCluster.contains(each))) {
                 found.add(each);
             }

@@ -3,6 +3,8 @@ package dev.vitrine.model.projection.finding;
 import static dev.vitrine.model.projection.wait.PartitionWaits.subject;
 
 import dev.vitrine.engine.event.TopicPartition;
+import dev.vitrine.model.projection.account.Departure;
+import dev.vitrine.model.projection.account.Library;
 import dev.vitrine.model.projection.finding.Finding.Kind;
 import dev.vitrine.model.projection.snapshot.ClientActivity;
 import dev.vitrine.model.projection.snapshot.FetchPosition;
@@ -19,10 +21,14 @@ import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.model.projection.snapshot.Usage;
 import dev.vitrine.support.text.Message;
 
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// Finds what is wrong with the members, the commits and the lag of one group.
@@ -32,15 +38,20 @@ record GroupFindings(Snapshot now, GroupView group) {
     private static final long SETTLED_MS = 1_000;
 
     Stream<Finding> find() {
+        boolean shareTopics = subscriptions().values().stream().distinct().count() <= 1;
         return Stream.of(
                         group.members().stream()
                                 .flatMap(member ->
-                                        vanished(member).or(() -> assignment(member)).stream()),
+                                        vanished(member)
+                                                .or(() ->
+                                                        assignment(member).filter(_ -> shareTopics))
+                                                .stream()),
                         now.diagnostics().incidents().stream()
                                 .filter(each -> each.lasts() && each.about().equals(about()))
                                 .map(this::of),
                         group.lags().stream().flatMap(lag -> commit(lag).stream()),
-                        assigners().stream())
+                        assigners().stream(),
+                        unreadSubscription().stream())
                 .flatMap(each -> each);
     }
 
@@ -58,7 +69,8 @@ record GroupFindings(Snapshot now, GroupView group) {
             return Optional.empty();
         }
         MemberSession session = new MemberSession(now, group, member);
-        String setting = session.setting();
+        Library library = Library.of(now, member.clientId());
+        String setting = library.spell(session.setting());
         long leftMs = session.timeout().map(it -> it.leftMs(now.atMs())).orElse(0L);
         Message wait =
                 leftMs > 0
@@ -72,10 +84,11 @@ record GroupFindings(Snapshot now, GroupView group) {
                                 each.memberId().equals(member.memberId())
                                         && !each.instanceId().isEmpty());
         Message how =
-                Message.of(
-                        isStatic
-                                ? "A member with a group.instance.id keeps its place."
-                                : "A consumer that calls close() leaves at once.");
+                isStatic
+                        ? Message.of("A member with a group.instance.id keeps its place.")
+                        : Message.of(
+                                "It crashed, lost its connection, or ended without %s.",
+                                library.spell("close()"));
         return Optional.of(
                 Finding.of(
                                 Kind.MEMBER_VANISHED,
@@ -92,16 +105,11 @@ record GroupFindings(Snapshot now, GroupView group) {
     private Optional<Finding> assignment(MemberView member) {
         int all = group.members().stream().mapToInt(each -> each.assignment().size()).sum();
         int own = member.assignment().size();
-        long sinceMs =
-                group.past().states().isEmpty()
-                        ? 0
-                        : group.past().states().getLast().fromMs() + SETTLED_MS;
-        if (group.isShared()
-                || group.state() != GroupState.STABLE
-                || own == all
-                || now.atMs() < sinceMs) {
+        long sinceMs = settledMs();
+        if (!isSettled() || own == all) {
             return Optional.empty();
         }
+        boolean areTooMany = group.members().size() > all;
         Subject client = new Subject.OfClient(member.clientId());
         return Optional.of(
                 own == 0
@@ -118,10 +126,19 @@ record GroupFindings(Snapshot now, GroupView group) {
                                         client,
                                         about())
                                 .decidedBy(
-                                        "--partitions",
-                                        Message.of(
-                                                "Each partition has one reader in a group. More"
-                                                        + " members need more partitions."))
+                                        areTooMany
+                                                ? "--partitions"
+                                                : Library.of(now, member.clientId())
+                                                        .spell("partition.assignment.strategy"),
+                                        !areTooMany
+                                                ? Message.of(
+                                                        "There are enough partitions. The assignor"
+                                                                + " %s gave them to other members.",
+                                                        group.assignor())
+                                                : Message.of(
+                                                        "Each partition has one reader in a group."
+                                                                + " More members need more"
+                                                                + " partitions."))
                         : Finding.of(
                                         Kind.SHARES_PARTITIONS,
                                         sinceMs,
@@ -137,22 +154,114 @@ record GroupFindings(Snapshot now, GroupView group) {
                                                         + " records.")));
     }
 
+    private long settledMs() {
+        return group.past().states().isEmpty()
+                ? 0
+                : group.past().states().getLast().fromMs() + SETTLED_MS;
+    }
+
+    private boolean isSettled() {
+        return !group.isShared() && group.state() == GroupState.STABLE && now.atMs() >= settledMs();
+    }
+
+    /// Of the members whose topics are known.
+    private Map<MemberView, List<String>> subscriptions() {
+        Map<MemberView, List<String>> known = new LinkedHashMap<>();
+        group.members()
+                .forEach(each ->
+                        known.put(
+                                each,
+                                now.usage()
+                                        .accounts()
+                                        .subscriptions()
+                                        .getOrDefault(each.memberId(), List.of())));
+        known.values().removeIf(List::isEmpty);
+        return known;
+    }
+
+    /// Compares what the members subscribed to with what they were given. Different subscriptions
+    /// are fine while each topic has a reader that wants it.
+    private Optional<Finding> unreadSubscription() {
+        Map<MemberView, List<String>> known = subscriptions();
+        if (!isSettled()
+                || known.size() < group.members().size()
+                || known.values().stream().distinct().count() < 2) {
+            return Optional.empty();
+        }
+        Set<TopicPartition> read = new HashSet<>();
+        List<Message> sentences = new ArrayList<>();
+        known.forEach((member, topics) -> {
+            List<TopicPartition> foreign =
+                    member.assignment().stream()
+                            .filter(id -> !topics.contains(id.topic()))
+                            .toList();
+            member.assignment().stream()
+                    .filter(id -> topics.contains(id.topic()))
+                    .forEach(read::add);
+            sentences.add(
+                    foreign.isEmpty()
+                            ? Message.of(
+                                    "%s subscribed to %s.",
+                                    member.clientId(), String.join(", ", topics))
+                            : Message.of(
+                                    "%s subscribed to %s, but was given %s.",
+                                    member.clientId(),
+                                    String.join(", ", topics),
+                                    foreign.getFirst()));
+        });
+        // The members have not heard of a partition that is newer than their rebalance.
+        List<String> unread =
+                known.values().stream()
+                        .flatMap(List::stream)
+                        .distinct()
+                        .sorted()
+                        .filter(name ->
+                                Stream.ofNullable(now.topic(name))
+                                        .flatMap(topic -> topic.partitions().stream())
+                                        .anyMatch(each ->
+                                                !read.contains(each.id())
+                                                        && each.age().createdAtMs()
+                                                                < settledMs() - 2 * SETTLED_MS))
+                        .toList();
+        sentences.add(Message.of("Give programs with different topics a group each."));
+        return unread.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        Finding.of(
+                                        Kind.UNREAD_SUBSCRIPTION,
+                                        settledMs(),
+                                        Message.of(
+                                                "The members of the group %s subscribed to"
+                                                    + " different topics, and partitions of %s have"
+                                                    + " no reader.",
+                                                group.name(), String.join(", ", unread)),
+                                        about())
+                                .alsoAbout(members())
+                                .alsoAbout(unread.stream().map(Subject.OfTopic::new))
+                                .decidedBy(
+                                        Library.of(now, group.members().getFirst().clientId())
+                                                .spell("group.id"),
+                                        Message.join(" ", sentences)));
+    }
+
     Finding of(Incident incident) {
         long seconds = Math.round(incident.withinMs() / 1_000.0);
         if (incident.kind() == Incident.Kind.REBALANCE_LOOP) {
-            return Finding.of(
+            Finding loop =
+                    Finding.of(
                             Kind.REBALANCE_LOOP,
                             incident.fromMs(),
                             Message.of(
-                                    "The group %s had %s rebalances in %s s, because members left"
-                                            + " and came back.",
+                                    "The group %s had %s rebalances in %s s, because members"
+                                            + " dropped out and came back.",
                                     group.name(), incident.count(), seconds),
-                            about())
-                    .decidedBy(
-                            "max.poll.interval.ms",
-                            Message.of(
-                                    "A consumer does that when its work between two calls of poll()"
-                                            + " exceeds max.poll.interval.ms."));
+                            about());
+            return Departure.last(now, group.name(), _ -> true)
+                    .map(why ->
+                            loop.decidedBy(
+                                    why.setting(),
+                                    Message.of("The last one: %s. %s", why.what(), why.advice())))
+                    .orElse(loop);
         }
         return Finding.of(
                         Kind.LAG_GROWS,
@@ -207,8 +316,9 @@ record GroupFindings(Snapshot now, GroupView group) {
                             .decidedBy(
                                     "--reset-offsets",
                                     Message.of(
-                                            "Kafka does not check a commit, and its tools show a"
-                                                + " negative lag. Reset the group's offsets.")));
+                                            "The commit was wrong, or the log has lost records"
+                                                + " since. Kafka's tools show a negative lag. Reset"
+                                                + " the group's offsets.")));
         }
         return partition.hasOnlyMarkersFrom(lag.committed())
                 ? Optional.of(

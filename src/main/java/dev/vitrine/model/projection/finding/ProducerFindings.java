@@ -7,6 +7,7 @@ import dev.vitrine.model.projection.finding.Finding.Kind;
 import dev.vitrine.model.projection.snapshot.ClientActivity;
 import dev.vitrine.model.projection.snapshot.ClientRole;
 import dev.vitrine.model.projection.snapshot.Obstacles;
+import dev.vitrine.model.projection.snapshot.OutsideClient;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
@@ -92,8 +93,8 @@ record ProducerFindings(Snapshot now) {
         return found.decidedBy(
                 "flush()",
                 Message.of(
-                        "A producer sends in the background. Call flush() before the"
-                                + " program ends, and check for errors."));
+                        "It ended without flush(), had nothing to send, or its records failed"
+                            + " inside the client. The result of each send shows such an error."));
     }
 
     private static Stream<Finding> failed(ClientView client) {
@@ -160,6 +161,11 @@ record ProducerFindings(Snapshot now) {
                         + " copies.");
     }
 
+    private static String acksOf(ClientView client) {
+        OutsideClient seen = client.outside();
+        return seen == null ? client.settings().getOrDefault("acks", "") : seen.acks();
+    }
+
     private Stream<Finding> formerLeader(ClientView client) {
         List<Obstacles.LinkFault> faults = now.diagnostics().obstacles().linkFaults();
         for (PartitionView partition :
@@ -179,7 +185,9 @@ record ProducerFindings(Snapshot now) {
                                         new Subject.OfClient(client.name()),
                                         new Subject.OfNode(node),
                                         about(partition.id()))
-                                .decidedBy("acks", acksOne()));
+                                .decidedBy(
+                                        "acks",
+                                        acksOf(client).equals("1") ? acksOne() : Message.EMPTY));
             }
         }
         return Stream.empty();
@@ -221,8 +229,8 @@ record ProducerFindings(Snapshot now) {
                         isOneClient
                                 ? "A key moves when partitions are added, or when the program or"
                                         + " its partitioner chooses otherwise."
-                                : "Libraries hash keys differently. With"
-                                        + " partitioner=murmur2_random, librdkafka does as Java"
-                                        + " does."));
+                                : "A program chose the partition, or their libraries hash keys"
+                                      + " differently. With partitioner=murmur2_random, librdkafka"
+                                      + " does as Java does."));
     }
 }

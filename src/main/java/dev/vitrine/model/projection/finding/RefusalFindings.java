@@ -28,7 +28,8 @@ record RefusalFindings(Snapshot now) {
 
     Stream<Finding> find() {
         return Stream.of(
-                        now.usage().refusals().stream().map(RefusalFindings::of),
+                        now.usage().refusals().stream()
+                                .map(each -> of(each).alsoAbout(usedBy(each.client()))),
                         now.rights().denials().entrySet().stream()
                                 .map(each -> denied(each.getKey(), each.getValue())),
                         now.clients().stream().filter(ClientView::isHere).flatMap(this::throttled),
@@ -44,6 +45,17 @@ record RefusalFindings(Snapshot now) {
                                                         each.getKey(), each.getValue()),
                                                 new Subject.OfCluster())))
                 .flatMap(each -> each);
+    }
+
+    /// A refusal also concerns the topics and the group of its client.
+    private Stream<Subject> usedBy(String client) {
+        return Stream.ofNullable(now.usage().clients().get(client))
+                .flatMap(its ->
+                        Stream.<Subject>concat(
+                                its.topics().stream().map(Subject.OfTopic::new),
+                                Stream.of(its.group())
+                                        .filter(name -> !name.isEmpty())
+                                        .map(Subject.OfGroup::new)));
     }
 
     private static Finding of(Usage.Refused refused) {

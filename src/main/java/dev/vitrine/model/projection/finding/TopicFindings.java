@@ -96,9 +96,9 @@ record TopicFindings(Snapshot now, TopicView topic) {
                                 .decidedBy(
                                         "key",
                                         Message.of(
-                                                "Records with one key share a partition. Without a"
-                                                        + " key, a producer stays with one for a"
-                                                        + " while.")));
+                                                "They have few keys, the program chooses the"
+                                                    + " partition, or they have no key, and the"
+                                                    + " producer stays with one for a while.")));
     }
 
     /// A log reports only small segments. For others, its age and size show that it has only one.

@@ -4,7 +4,6 @@ import dev.vitrine.engine.event.Event;
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.model.projection.snapshot.ClientActivity;
 import dev.vitrine.model.projection.snapshot.Copyable;
-import dev.vitrine.model.projection.snapshot.PartitionPast;
 import dev.vitrine.model.projection.snapshot.RecordTotals;
 import dev.vitrine.model.projection.snapshot.RecordTotals.Kind;
 import dev.vitrine.model.projection.snapshot.RecordTotals.Total;
@@ -19,7 +18,6 @@ import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -29,7 +27,7 @@ import java.util.stream.Stream;
 /// A consumer of the app reports what it has processed. For one from outside, all that it has
 /// fetched counts as read.
 public final class RecordTotalsFold implements Copyable {
-    /// The ranges of aborted or read records that are kept of a partition; the oldest are dropped.
+    /// The ranges of read records that are kept of a partition; the oldest are dropped.
     private static final int RANGES_MAX = 256;
 
     /// Further totals are not counted.
@@ -38,6 +36,7 @@ public final class RecordTotalsFold implements Copyable {
     private final TopicsFold topics;
     private final GroupsFold groups;
     private final UsageFold usage;
+    private final AbortedRecordsFold aborted;
     private final Map<RecordTotals.Key, Total> totals = new LinkedHashMap<>();
     private final Map<String, Event.ClientStarted> running = new TreeMap<>();
     private final Map<TopicPartition, Log> logs = new TreeMap<>();
@@ -45,8 +44,6 @@ public final class RecordTotalsFold implements Copyable {
 
     private static final class Log implements Copyable {
         final Map<String, Reader> readers = new TreeMap<>();
-        final Deque<Range> aborted = new ArrayDeque<>();
-        long lastAbortMarker = -1;
 
         Reader reader(String group) {
             return readers.computeIfAbsent(group, _ -> new Reader());
@@ -64,7 +61,9 @@ public final class RecordTotalsFold implements Copyable {
         long highestCommit;
     }
 
-    public RecordTotalsFold(TopicsFold topics, GroupsFold groups, UsageFold usage) {
+    public RecordTotalsFold(
+            TopicsFold topics, GroupsFold groups, UsageFold usage, AbortedRecordsFold aborted) {
+        this.aborted = aborted;
         this.topics = topics;
         this.groups = groups;
         this.usage = usage;
@@ -109,8 +108,8 @@ public final class RecordTotalsFold implements Copyable {
         String group = start == null || start.group().isEmpty() ? e.client() : start.group();
         raise(new RecordTotals.Key(Kind.READ_TWICE, group, ""), e.readTwice(), e);
         for (Event.ReadOffsets each : e.reads()) {
-            Log log = log(new TopicPartition(each.topic(), each.partition()));
-            Reader reader = log.reader(group);
+            TopicPartition id = new TopicPartition(each.topic(), each.partition());
+            Reader reader = log(id).reader(group);
             Range last = reader.read.peekLast();
             Range fresh = new Range(Math.max(each.from(), last == null ? 0 : last.to()), each.to());
             if (fresh.size() > 0) {
@@ -121,45 +120,25 @@ public final class RecordTotalsFold implements Copyable {
                 reader.counted = Math.max(reader.counted, fresh.to());
                 add(
                         new RecordTotals.Key(Kind.READ_ABORTED, group, ""),
-                        log.aborted.stream().mapToLong(fresh::shared).sum(),
+                        aborted.among(id, fresh),
                         e);
             }
         }
     }
 
-    /// Every replica reports the marker; the first one counts. Programs from outside may abort many
-    /// transactions in a second, and are left out.
-    private void aborted(Event.LogTransactionChanged e) {
-        TopicPartition id = new TopicPartition(e.topic(), e.partition());
-        PartitionView partition = topics.partition(id);
-        Range whole = new Range(e.transaction().firstOffset(), e.transaction().markerOffset());
-        if (partition == null || whole.to() <= log(id).lastAbortMarker) {
-            return;
-        }
-        Log log = log(id);
-        log.lastAbortMarker = whole.to();
-        List<PartitionPast.Write> writes = partition.past().writes();
-        String producer =
-                writes.stream()
-                        .filter(each -> each.records().contains(whole.from()))
-                        .map(PartitionPast.Write::client)
-                        .findFirst()
-                        .orElse("");
-        if (!totals.containsKey(new RecordTotals.Key(Kind.ACKNOWLEDGED, producer, ""))) {
-            return;
-        }
-        for (PartitionPast.Write each : writes) {
-            if (each.client().equals(producer) && each.records().overlaps(whole)) {
-                long from = Math.max(whole.from(), each.records().from());
-                Range records = new Range(from, from + whole.shared(each.records()));
-                keep(log.aborted, records);
-                add(new RecordTotals.Key(Kind.ABORTED, producer, e.topic()), records.size(), e);
-                log.readers.forEach((group, reader) ->
-                        add(
-                                new RecordTotals.Key(Kind.READ_ABORTED, group, ""),
-                                reader.read.stream().mapToLong(records::shared).sum(),
-                                e));
-            }
+    private void aborted(Event e) {
+        for (AbortedRecordsFold.Written each : aborted.newest()) {
+            add(
+                    new RecordTotals.Key(Kind.ABORTED, each.client(), each.id().topic()),
+                    each.records().size(),
+                    e);
+            log(each.id())
+                    .readers
+                    .forEach((group, reader) ->
+                            add(
+                                    new RecordTotals.Key(Kind.READ_ABORTED, group, ""),
+                                    reader.read.stream().mapToLong(each.records()::shared).sum(),
+                                    e));
         }
     }
 

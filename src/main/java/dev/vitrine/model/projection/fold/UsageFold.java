@@ -24,6 +24,7 @@ public final class UsageFold implements Copyable {
     private final ClientsFold cards;
     private final TopicsFold topics;
     private final GroupsFold groups;
+    private final AccountsFold accounts;
     private final Map<String, ClientActivityFold> clients = new LinkedHashMap<>();
     private final SplitKeysFold keys = new SplitKeysFold();
     private final LossesFold losses = new LossesFold();
@@ -31,7 +32,9 @@ public final class UsageFold implements Copyable {
     private long completeFromMs;
     private long nextLookMs;
 
-    public UsageFold(ClientsFold cards, TopicsFold topics, GroupsFold groups) {
+    public UsageFold(
+            ClientsFold cards, TopicsFold topics, GroupsFold groups, AccountsFold accounts) {
+        this.accounts = accounts;
         this.cards = cards;
         this.topics = topics;
         this.groups = groups;
@@ -201,6 +204,7 @@ public final class UsageFold implements Copyable {
                 losses.view(),
                 refusals,
                 settings,
-                completeFromMs);
+                completeFromMs,
+                accounts.view());
     }
 }

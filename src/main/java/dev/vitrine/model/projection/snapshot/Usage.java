@@ -28,9 +28,18 @@ public record Usage(
         List<Loss> losses,
         List<Refused> refusals,
         Map<String, String> settings,
-        long completeFromMs) {
+        long completeFromMs,
+        Accounts accounts) {
     public static final Usage NONE =
-            new Usage(Map.of(), Map.of(), List.of(), List.of(), List.of(), Map.of(), 0);
+            new Usage(
+                    Map.of(),
+                    Map.of(),
+                    List.of(),
+                    List.of(),
+                    List.of(),
+                    Map.of(),
+                    0,
+                    Accounts.NONE);
 
     /// How long something that a client did or met stays known.
     public static final long KEPT_MS = 120_000;

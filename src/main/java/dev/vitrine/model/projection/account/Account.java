@@ -1,0 +1,186 @@
+package dev.vitrine.model.projection.account;
+
+import dev.vitrine.model.projection.snapshot.ClientAccount;
+import dev.vitrine.model.projection.snapshot.ClientAccount.Count;
+import dev.vitrine.model.projection.snapshot.NumberedName;
+import dev.vitrine.model.projection.snapshot.Snapshot;
+import dev.vitrine.support.text.Message;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Tells what a client has declared, done and got.
+public final class Account {
+    public static final int LINES_MAX = 10;
+
+    /// A client needs a connection for its first question, one for its coordinator, and one or two
+    /// for each broker.
+    private static final int USUAL_CONNECTIONS_PER_NODE = 6;
+
+    /// Every client meets these while it starts or while its group rebalances.
+    private static final Pattern USUAL_ERROR =
+            Pattern.compile(
+                    "(MEMBER_ID_REQUIRED|COORDINATOR_NOT_AVAILABLE|COORDINATOR_LOAD_IN_PROGRESS|NOT_COORDINATOR|CONCURRENT_TRANSACTIONS)"
+                        + " .*|REBALANCE_IN_PROGRESS .Heartbeat.");
+
+    /// Such an error that comes more often is no longer usual.
+    private static final int USUAL_ERRORS_MAX = 20;
+
+    private Account() {}
+
+    /// The first line names the client. Empty if it has never connected.
+    public static List<AccountLine> of(Snapshot now, String client) {
+        return now.usage()
+                .accounts()
+                .of(client)
+                .map(account -> lines(now, account))
+                .orElse(List.of());
+    }
+
+    private static List<AccountLine> lines(Snapshot now, ClientAccount account) {
+        Library library = Library.of(account);
+        Stream<AccountLine> spelled =
+                Stream.of(
+                                new ConsumerLines(now, account).all().stream(),
+                                new ProducerLines(now, account).all().stream(),
+                                errors(account),
+                                settings(account, library),
+                                Stream.of(connections(now, account)))
+                        .flatMap(each -> each)
+                        .map(line ->
+                                new AccountLine(
+                                        line.text(),
+                                        line.settings().stream()
+                                                .map(library::spell)
+                                                .distinct()
+                                                .toList(),
+                                        line.isUnusual()));
+        return Stream.concat(
+                        Stream.of(heading(now, account)),
+                        Stream.concat(departures(account, library), spelled)
+                                .sorted(Comparator.comparing(line -> !line.isUnusual())))
+                .limit(LINES_MAX)
+                .toList();
+    }
+
+    /// `worker (librdkafka 2.8.0)`
+    public static Message name(ClientAccount account) {
+        Message id =
+                account.clientId().isEmpty()
+                        ? Message.of("a client without a name")
+                        : Message.plain(account.clientId());
+        String software =
+                account.software().isEmpty() && Library.of(account) == Library.KAFKAJS
+                        ? "kafkajs"
+                        : account.software();
+        return software.isEmpty()
+                ? id
+                : Message.join(" ", List.of(id, Message.plain("(" + software + ")")));
+    }
+
+    private static AccountLine heading(Snapshot now, ClientAccount account) {
+        List<String> groups = account.values("group.id");
+        long clients =
+                now.usage().clients().keySet().stream()
+                        .filter(each -> NumberedName.clientIdOf(each).equals(account.clientId()))
+                        .count();
+        return AccountLine.of(
+                false,
+                AccountLine.sentences(
+                        groups.isEmpty()
+                                ? Message.of("%s.", name(account))
+                                : Message.of(
+                                        "%s, with the {3$group|groups} %s.",
+                                        name(account), AccountLine.listed(groups), groups.size()),
+                        clients > 1
+                                ? Message.of("Several clients have this id, and are summed up.")
+                                : Message.EMPTY,
+                        now.usage().completeFromMs() >= account.sinceMs()
+                                ? Message.of(
+                                        "Its requests were sampled under load, so the counts are"
+                                                + " too low.")
+                                : Message.EMPTY));
+    }
+
+    private static Stream<AccountLine> departures(ClientAccount account, Library library) {
+        return account.departures().entrySet().stream()
+                .map(each -> {
+                    Departure why = Departure.of(each.getKey(), library);
+                    return new AccountLine(
+                            Message.of(
+                                    "Its membership ended %s {time|times}: %s.",
+                                    each.getValue(), why.what()),
+                            why.setting().isEmpty() ? List.of() : List.of(why.setting()),
+                            !why.isUsual() || each.getValue() > 1);
+                });
+    }
+
+    private static Stream<AccountLine> errors(ClientAccount account) {
+        List<String> errors =
+                account.errors().entrySet().stream()
+                        .filter(each ->
+                                each.getValue() > USUAL_ERRORS_MAX
+                                        || !USUAL_ERROR.matcher(each.getKey()).matches())
+                        .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+                        .map(each -> each.getValue() + " × " + each.getKey())
+                        .toList();
+        return errors.isEmpty()
+                ? Stream.empty()
+                : Stream.of(
+                        AccountLine.of(
+                                true,
+                                Message.of(
+                                        "It got these errors: %s.", AccountLine.listed(errors))));
+    }
+
+    /// Other lines have the group and the isolation level.
+    private static Stream<AccountLine> settings(ClientAccount account, Library library) {
+        Map<String, List<String>> rest = new TreeMap<>(account.declared());
+        rest.remove("group.id");
+        rest.remove("isolation.level");
+        boolean isUnusual =
+                account.values("acks").contains("0")
+                        || !List.of("1").containsAll(account.values("fetch.min.bytes"))
+                        || rest.values().stream().anyMatch(each -> each.size() > 1);
+        return rest.isEmpty()
+                ? Stream.empty()
+                : Stream.of(
+                        AccountLine.of(
+                                isUnusual,
+                                Message.of(
+                                        "Its requests have %s.",
+                                        rest.entrySet().stream()
+                                                .map(each ->
+                                                        library.spell(each.getKey())
+                                                                + "="
+                                                                + String.join("|", each.getValue()))
+                                                .collect(Collectors.joining(", ")))));
+    }
+
+    private static AccountLine connections(Snapshot now, ClientAccount account) {
+        long opened = account.count(Count.CONNECTIONS);
+        return AccountLine.of(
+                opened > (long) USUAL_CONNECTIONS_PER_NODE * now.nodes().size(),
+                AccountLine.sentences(
+                        Message.of(
+                                "It opened %s {connection|connections}, and %s {is|are} still open."
+                                        + " It asked for metadata %s {time|times}.",
+                                opened,
+                                account.count(Count.OPEN_CONNECTIONS),
+                                account.count(Count.METADATA_REQUESTS)),
+                        account.count(Count.WRITTEN) + account.count(Count.FETCHES) == 0
+                                ? Message.of("It has neither stored nor fetched a record.")
+                                : Message.EMPTY,
+                        account.count(Count.PRODUCER_IDS) > 1
+                                ? Message.of(
+                                        "It got a producer id %s times, as each new producer does.",
+                                        account.count(Count.PRODUCER_IDS))
+                                : Message.EMPTY),
+                "close()");
+    }
+}

@@ -1,0 +1,150 @@
+package dev.vitrine.model.projection.account;
+
+import dev.vitrine.engine.event.TopicPartition;
+import dev.vitrine.model.projection.snapshot.ClientAccount;
+import dev.vitrine.model.projection.snapshot.ClientAccount.Count;
+import dev.vitrine.model.projection.snapshot.Snapshot;
+import dev.vitrine.support.text.Message;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// The lines of an account on what a client has fetched and committed.
+record ConsumerLines(Snapshot now, ClientAccount account) {
+    /// So many commits with at most one record each are a habit.
+    private static final int HABIT_MIN = 20;
+
+    List<AccountLine> all() {
+        List<AccountLine> lines = new ArrayList<>();
+        account.fetched().entrySet().stream()
+                .filter(each -> each.getValue().repeats() > 0)
+                .max(Comparator.comparingLong(each -> each.getValue().repeats()))
+                .ifPresent(each ->
+                        lines.add(
+                                AccountLine.of(
+                                        true,
+                                        Message.of(
+                                                "It went back in %s %s {time|times}, last to offset"
+                                                        + " %s, and fetched records again.",
+                                                each.getKey(),
+                                                each.getValue().repeats(),
+                                                each.getValue().repeatedFrom()),
+                                        "commit()",
+                                        "seek()")));
+        if (!account.subscribed().isEmpty()) {
+            lines.add(subscription());
+        }
+        if (account.count(Count.FETCHES) > 0) {
+            lines.add(fetched());
+        }
+        if (!account.values("isolation.level").isEmpty()) {
+            lines.add(isolation());
+        }
+        if (account.count(Count.COMMITS) > 0
+                || (!account.fetched().isEmpty() && !account.values("group.id").isEmpty())) {
+            lines.add(commits());
+        }
+        return lines;
+    }
+
+    private AccountLine subscription() {
+        String topics = AccountLine.listed(account.subscribed());
+        long changes = account.count(Count.ASSIGNMENTS) - 1;
+        return AccountLine.of(
+                !account.subscribedEarlier().isEmpty()
+                        || !account.assigned().stream()
+                                .map(TopicPartition::topic)
+                                .distinct()
+                                .toList()
+                                .equals(account.subscribed()),
+                AccountLine.sentences(
+                        account.assigned().isEmpty()
+                                ? Message.of("It subscribed to %s, and has no partition.", topics)
+                                : Message.of(
+                                        "It subscribed to %s, and was last given %s.",
+                                        topics, AccountLine.listed(account.assigned())),
+                        account.subscribedEarlier().isEmpty()
+                                ? Message.EMPTY
+                                : Message.of(
+                                        "Only an earlier subscription had %s.",
+                                        AccountLine.listed(account.subscribedEarlier())),
+                        changes > 0
+                                ? Message.of("Its partitions changed %s {time|times}.", changes)
+                                : Message.EMPTY),
+                "subscribe()",
+                "group.id");
+    }
+
+    private AccountLine fetched() {
+        long records = account.count(Count.FETCHED);
+        return AccountLine.of(
+                records == 0,
+                AccountLine.sentences(
+                        Message.of(
+                                "It fetched %s {record|records} in %s {request|requests}.",
+                                records, account.count(Count.FETCHES)),
+                        account.fetched().isEmpty()
+                                ? Message.EMPTY
+                                : Message.of(
+                                        "Its first and its next offset: %s.",
+                                        AccountLine.listed(
+                                                account.fetched().entrySet().stream()
+                                                        .map(each ->
+                                                                each.getKey()
+                                                                        + " "
+                                                                        + each.getValue().first()
+                                                                        + " -> "
+                                                                        + each.getValue().next())
+                                                        .toList()))),
+                account.count(Count.ASSIGNMENTS) == 0 ? "assign()" : "poll()",
+                "auto.offset.reset");
+    }
+
+    private AccountLine isolation() {
+        String level = AccountLine.listed(account.values("isolation.level"));
+        long aborted = account.count(Count.FETCHED_ABORTED);
+        return AccountLine.of(
+                aborted > 0,
+                aborted == 0
+                        ? Message.of("It fetches with %s.", level)
+                        : Message.of(
+                                "It fetches with %s, and got %s aborted {record|records}.",
+                                level, aborted),
+                "isolation.level");
+    }
+
+    private AccountLine commits() {
+        long commits = account.count(Count.COMMITS);
+        long records = account.count(Count.FETCHED);
+        List<String> offsets =
+                account.values("group.id").stream()
+                        .flatMap(name -> Stream.ofNullable(now.group(name)))
+                        .flatMap(group -> group.lags().stream())
+                        .filter(lag ->
+                                lag.committed() != Snapshot.Lag.UNKNOWN
+                                        && account.fetched().containsKey(lag.id()))
+                        .map(lag -> lag.id() + " " + lag.committed())
+                        .toList();
+        Message habit =
+                commits == 0
+                        ? Message.of("No commit of it was stored.")
+                        : commits == 1
+                                ? Message.of("It committed once.")
+                                : Message.of(
+                                        "It committed %s times, on average every %s ms.",
+                                        commits,
+                                        account.count(Count.COMMIT_SPAN_MS) / (commits - 1));
+        return AccountLine.of(
+                records > 0 && (offsets.isEmpty() || (commits >= HABIT_MIN && commits == records)),
+                AccountLine.sentences(
+                        habit,
+                        offsets.isEmpty()
+                                ? Message.EMPTY
+                                : Message.of(
+                                        "The committed offsets: %s.", AccountLine.listed(offsets))),
+                "enable.auto.commit",
+                "commit()");
+    }
+}

@@ -1,0 +1,93 @@
+package dev.vitrine.model.projection.account;
+
+import dev.vitrine.engine.event.Reason;
+import dev.vitrine.engine.event.ReasonText;
+import dev.vitrine.model.projection.snapshot.ChangeEffect;
+import dev.vitrine.model.projection.snapshot.ClusterChange;
+import dev.vitrine.model.projection.snapshot.Snapshot;
+import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.support.text.Message;
+
+import java.math.BigDecimal;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/// Why a client ceased to be a member, from the reason that its coordinator has recorded.
+///
+/// @param what a clause such as `it was removed after 6 s without a heartbeat`
+/// @param advice names each cause that fits
+/// @param setting in the spelling of the client's library; empty if several may decide
+/// @param isUsual whether a healthy consumer does that when it ends
+public record Departure(Message what, Message advice, String setting, boolean isUsual) {
+    public static Departure of(Reason why, Library library) {
+        String poll = library.spell("max.poll.interval.ms");
+        return switch (why) {
+            case Reason.MemberSessionTimedOut(String setting, long ms) ->
+                    new Departure(
+                            Message.of(
+                                    "it was removed after %s s without a heartbeat", seconds(ms)),
+                            Message.of(
+                                    "Its session ran out. Work that blocks its heartbeats, a"
+                                            + " breakpoint and a broken network look the same to a"
+                                            + " broker."),
+                            setting.startsWith("session") ? library.spell(setting) : setting,
+                            false);
+            case Reason.RebalanceTimedOut(var _, long ms) ->
+                    new Departure(
+                            Message.of(
+                                    "it was removed after a rebalance had waited %s s for it",
+                                    seconds(ms)),
+                            Message.of(
+                                    "A member must end its work and join again within %s.", poll),
+                            poll,
+                            false);
+            // Kafka's Java client sends this text.
+            case Reason.MemberRequested(String message) when message.contains("poll timeout") ->
+                    new Departure(
+                            Message.of("it left, because poll() was not called in time"),
+                            Message.of("The work between two calls of poll() exceeded %s.", poll),
+                            poll,
+                            false);
+            case Reason.MemberRequested(String message) when !message.isEmpty() ->
+                    new Departure(
+                            Message.of("it left, and said “%s”", message), Message.EMPTY, "", true);
+            case Reason.MemberRequested _ ->
+                    new Departure(
+                            Message.of("it left by itself"),
+                            library.leavesWhenSlow()
+                                    ? Message.of(
+                                            "A consumer does that when it unsubscribes or closes,"
+                                                    + " or when its work exceeds %s. Its log says"
+                                                    + " which.",
+                                            poll)
+                                    : Message.of(
+                                            "A consumer does that when it stops, or restarts after"
+                                                    + " an error. Its log says which."),
+                            "",
+                            true);
+            default ->
+                    new Departure(
+                            Message.of("it was removed: %s", ReasonText.message(why)),
+                            Message.EMPTY,
+                            "",
+                            false);
+        };
+    }
+
+    /// The newest one from a group that the snapshot still has.
+    public static Optional<Departure> last(Snapshot now, String group, Predicate<String> clients) {
+        for (ClusterChange each : now.diagnostics().changes().reversed()) {
+            if (each.effect() instanceof ChangeEffect.MemberLeft(String client, Reason why)
+                    && clients.test(client)
+                    && each.concerns(new Subject.OfGroup(group))) {
+                return Optional.of(of(why, Library.of(now, client)));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /// To a tenth.
+    static BigDecimal seconds(long ms) {
+        return ms % 1_000 < 100 ? BigDecimal.valueOf(ms / 1_000) : BigDecimal.valueOf(ms / 100, 1);
+    }
+}

@@ -1,0 +1,177 @@
+package dev.vitrine.model.projection.account;
+
+import dev.vitrine.engine.event.TopicPartition;
+import dev.vitrine.model.projection.snapshot.ClientAccount;
+import dev.vitrine.model.projection.snapshot.ClientAccount.Count;
+import dev.vitrine.model.projection.snapshot.Snapshot;
+import dev.vitrine.support.text.Message;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/// The lines of an account on what a client has written.
+record ProducerLines(Snapshot now, ClientAccount account) {
+    /// Fewer requests or records show no habit.
+    private static final int HABIT_MIN = 20;
+
+    private static final double MOST = 0.8;
+    private static final long OLD_MS = 1_000;
+
+    List<AccountLine> all() {
+        List<AccountLine> lines = new ArrayList<>();
+
+        if (account.count(Count.PRODUCE_REQUESTS) > 0) {
+            lines.add(requests());
+        }
+        if (!account.written().isEmpty()) {
+            lines.add(places());
+        }
+        if (account.count(Count.AGES) > 0) {
+            lines.add(age());
+        }
+        if (!account.values("transactional.id").isEmpty()) {
+            lines.add(transactions());
+        }
+        return lines;
+    }
+
+    private AccountLine requests() {
+        long requests = account.count(Count.PRODUCE_REQUESTS);
+        long records = account.count(Count.WRITTEN);
+        Message sent =
+                records == requests
+                        ? Message.of(
+                                "It wrote %s {record|records}, with one record in each request.",
+                                records)
+                        : Message.of(
+                                "It wrote %s records in %s {request|requests}.", records, requests);
+        boolean waits =
+                records == requests
+                        && requests >= HABIT_MIN
+                        && account.count(Count.AFTER_ANSWER) >= MOST * account.count(Count.AGES)
+                        && account.count(Count.AGES) > 0
+                        && !account.values("acks").contains("0");
+        return waits
+                ? AccountLine.of(
+                        true,
+                        AccountLine.sentences(
+                                sent,
+                                Message.of(
+                                        "Most were made just after the answer before: it waits for"
+                                                + " each answer, or gets its records one by one.")),
+                        "flush()",
+                        "send()")
+                : AccountLine.of(false, sent, "linger.ms", "batch.size");
+    }
+
+    private AccountLine age() {
+        long meanMs = account.count(Count.AGE_MS_SUM) / account.count(Count.AGES);
+        long maxMs = account.count(Count.AGE_MS_MAX);
+        if (meanMs <= -OLD_MS) {
+            return AccountLine.of(
+                    true,
+                    Message.of(
+                            "Its timestamps are on average %s ahead of the broker's clock.",
+                            duration(-meanMs)),
+                    "timestamp");
+        }
+        Message ages =
+                Message.of(
+                        "By their timestamps, its batches were on average %s old when they arrived,"
+                                + " and at most %s.",
+                        duration(Math.max(0, meanMs)), duration(maxMs));
+        return meanMs < OLD_MS
+                ? AccountLine.of(false, ages, "linger.ms")
+                : AccountLine.of(
+                        true,
+                        AccountLine.sentences(
+                                ages,
+                                Message.of(
+                                        "They waited in the producer, or were given old timestamps."
+                                                + " Only its callback shows records that expired"
+                                                + " there.")),
+                        "delivery.timeout.ms",
+                        "batch.size",
+                        "linger.ms",
+                        "timestamp");
+    }
+
+    private static Message duration(long ms) {
+        long days = TimeUnit.MILLISECONDS.toDays(ms);
+        return days > 0
+                ? Message.of("%s {day|days}", days)
+                : ms < OLD_MS ? Message.of("%s ms", ms) : Message.of("%s s", Departure.seconds(ms));
+    }
+
+    private AccountLine places() {
+        long keys = account.count(Count.KEYS);
+        int partitions =
+                Math.max(
+                        account.written().size(),
+                        account.written().keySet().stream()
+                                .map(TopicPartition::topic)
+                                .distinct()
+                                .flatMap(topic -> Stream.ofNullable(now.topic(topic)))
+                                .mapToInt(topic -> topic.partitions().size())
+                                .sum());
+        return AccountLine.of(
+                account.written().size() < partitions && account.count(Count.WRITTEN) >= HABIT_MIN,
+                AccountLine.sentences(
+                        Message.of(
+                                "Its records went to %s of %s {partition|partitions}: %s.",
+                                account.written().size(),
+                                partitions,
+                                AccountLine.listed(
+                                        account.written().entrySet().stream()
+                                                .map(each ->
+                                                        each.getKey()
+                                                                + " ("
+                                                                + each.getValue()
+                                                                + ")")
+                                                .toList())),
+                        keys == 0
+                                ? Message.of("A sample of them has no key.")
+                                : keys >= ClientAccount.KEYS_MAX
+                                        ? Message.of(
+                                                "A sample of them has at least %s keys.",
+                                                ClientAccount.KEYS_MAX)
+                                        : Message.of(
+                                                "A sample of them has %s {key|different keys}.",
+                                                keys)),
+                "key",
+                "partitioner");
+    }
+
+    private AccountLine transactions() {
+        long committed = account.count(Count.COMMITTED_TRANSACTIONS);
+        long aborted = account.count(Count.ABORTED_TRANSACTIONS);
+        List<String> others =
+                now.usage().accounts().all().values().stream()
+                        .filter(each ->
+                                !each.clientId().equals(account.clientId())
+                                        && !Collections.disjoint(
+                                                each.values("transactional.id"),
+                                                account.values("transactional.id")))
+                        .map(ClientAccount::clientId)
+                        .toList();
+        return AccountLine.of(
+                aborted > 0 || committed == 0 || !others.isEmpty(),
+                AccountLine.sentences(
+                        Message.of(
+                                "Its transactions: %s committed, %s aborted, %s open.",
+                                committed,
+                                aborted,
+                                Math.max(
+                                        0,
+                                        account.count(Count.TRANSACTIONS) - committed - aborted)),
+                        others.isEmpty()
+                                ? Message.EMPTY
+                                : Message.of(
+                                        "The same transactional id was also used by %s.",
+                                        AccountLine.listed(others))),
+                "transactional.id");
+    }
+}

@@ -1,0 +1,266 @@
+package dev.vitrine.model.projection.fold;
+
+import dev.vitrine.engine.event.Event;
+import dev.vitrine.engine.event.OffsetUse;
+import dev.vitrine.engine.event.Reason;
+import dev.vitrine.engine.event.TopicPartition;
+import dev.vitrine.model.projection.snapshot.ClientAccount;
+import dev.vitrine.model.projection.snapshot.ClientAccount.Count;
+import dev.vitrine.model.projection.snapshot.ClientAccount.Fetched;
+import dev.vitrine.model.projection.snapshot.Copyable;
+import dev.vitrine.model.projection.snapshot.RequestApi;
+import dev.vitrine.model.projection.snapshot.Snapshot.Range;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/// Computes one [ClientAccount].
+final class AccountFold implements Copyable {
+    /// The most errors, reasons and values of one setting that are told apart.
+    private static final int KINDS_MAX = 16;
+
+    /// A record that is made within this time after an answer may have waited for it.
+    private static final long AFTER_ANSWER_MS = 25;
+
+    /// Two clocks in whole milliseconds differ by this much.
+    private static final long ROUNDING_MS = 2;
+
+    /// The mean of the ages must not overflow, whatever timestamps a client sends.
+    private static final long AGE_MS_MAX = 1L << 41;
+
+    private final String clientId;
+    private final long sinceMs;
+    private final Map<Count, Long> counts = new EnumMap<>(Count.class);
+    private final Map<String, List<String>> declared = new TreeMap<>();
+    private final Set<String> subscribed = new TreeSet<>();
+    private final Set<Long> keys = new HashSet<>();
+    private final Map<TopicPartition, Long> written = new HashMap<>();
+    private final Map<TopicPartition, Fetched> fetched = new HashMap<>();
+
+    /// The offsets that it has got without a gap, up to its position, and with `read_uncommitted`.
+    private final Map<TopicPartition, Range> unfiltered = new HashMap<>();
+
+    private final Map<String, Long> errors = new TreeMap<>();
+    private final Map<Reason, Long> departures = new LinkedHashMap<>();
+
+    /// By group, like the next one.
+    private final Map<String, List<String>> newestSubscriptions = new TreeMap<>();
+
+    private final Map<String, List<TopicPartition>> assigned = new TreeMap<>();
+
+    private String software = "";
+    private long storedAtMs;
+    private long firstCommitMs;
+    private @Nullable ClientAccount view;
+
+    AccountFold(String clientId, long sinceMs) {
+        this.clientId = clientId;
+        this.sinceMs = sinceMs;
+    }
+
+    void add(Count count, long more) {
+        counts.merge(count, more, Long::sum);
+        view = null;
+    }
+
+    private void raise(Count count, long value) {
+        add(count, Math.max(0, value - counts.getOrDefault(count, 0L)));
+    }
+
+    boolean isConnected() {
+        return counts.getOrDefault(Count.OPEN_CONNECTIONS, 0L) > 0;
+    }
+
+    List<String> values(String setting) {
+        return declared.getOrDefault(setting, List.of());
+    }
+
+    void connected(Event.ClientConnected e) {
+        software = e.software().isEmpty() ? software : e.software();
+        add(Count.CONNECTIONS, 1);
+        add(Count.OPEN_CONNECTIONS, 1);
+    }
+
+    void declared(Event.ClientDeclared e) {
+        e.settings().forEach(this::declare);
+        String group = e.settings().get("group.id");
+        if (group != null && values("group.id").contains(group)) {
+            newestSubscriptions.put(group, e.subscription());
+        }
+        e.subscription().stream()
+                .limit(OffsetUse.PARTITIONS_MAX - (long) subscribed.size())
+                .forEach(subscribed::add);
+        view = null;
+    }
+
+    private void declare(String setting, String value) {
+        List<String> known = values(setting);
+        if (!known.contains(value) && known.size() < KINDS_MAX) {
+            declared.put(setting, Stream.concat(known.stream(), Stream.of(value)).toList());
+            view = null;
+        }
+    }
+
+    void requested(Event.RequestReceived e) {
+        switch (RequestApi.of(e.api())) {
+            case METADATA -> add(Count.METADATA_REQUESTS, 1);
+            case OFFSET_COMMIT, TXN_OFFSET_COMMIT -> declare("group.id", e.group());
+            case PRODUCE -> {
+                Event.Sender sender = e.sender();
+                if (sender != null && sender.ageMs() != null) {
+                    long ageMs = Math.clamp(sender.ageMs(), -AGE_MS_MAX, AGE_MS_MAX);
+                    long waitedMs = e.atMs() - ageMs - storedAtMs;
+                    add(Count.AGES, 1);
+                    add(Count.AGE_MS_SUM, ageMs);
+                    raise(Count.AGE_MS_MAX, ageMs);
+                    add(
+                            Count.AFTER_ANSWER,
+                            waitedMs >= -ROUNDING_MS && waitedMs <= AFTER_ANSWER_MS ? 1 : 0);
+                    declare(
+                            "enable.idempotence",
+                            Boolean.toString(sender.producerId() != Event.Sender.NO_PRODUCER_ID));
+                }
+            }
+            default -> {}
+        }
+    }
+
+    void answered(Event.ResponseSent e, AbortedRecordsFold aborted) {
+        if (e.hasError()) {
+            tally(errors, e.error() + " (" + e.api() + ")", 1, KINDS_MAX);
+        }
+        switch (RequestApi.of(e.api())) {
+            case PRODUCE -> stored(e);
+            case FETCH, SHARE_FETCH -> {
+                add(Count.FETCHES, 1);
+                add(Count.FETCHED, e.offsets().isEmpty() ? e.records() : 0);
+                e.offsets().forEach(each -> fetched(each, aborted));
+            }
+            case INIT_PRODUCER_ID -> add(Count.PRODUCER_IDS, e.hasError() ? 0 : 1);
+            case OFFSET_COMMIT, TXN_OFFSET_COMMIT -> {
+                if (!e.hasError()) {
+                    firstCommitMs =
+                            counts.getOrDefault(Count.COMMITS, 0L) == 0 ? e.atMs() : firstCommitMs;
+                    add(Count.COMMITS, 1);
+                    raise(Count.COMMIT_SPAN_MS, e.atMs() - firstCommitMs);
+                }
+            }
+            default -> {}
+        }
+    }
+
+    private void stored(Event.ResponseSent e) {
+        storedAtMs = e.atMs();
+        add(Count.PRODUCE_REQUESTS, e.records() > 0 ? 1 : 0);
+        add(Count.WRITTEN, e.records());
+        for (OffsetUse use : e.offsets()) {
+            tally(
+                    written,
+                    new TopicPartition(use.topic(), use.partition()),
+                    use.records(),
+                    OffsetUse.PARTITIONS_MAX);
+            if (keys.size() < ClientAccount.KEYS_MAX) {
+                keys.addAll(use.keys());
+                raise(Count.KEYS, keys.size());
+            }
+        }
+    }
+
+    private void fetched(OffsetUse use, AbortedRecordsFold aborted) {
+        TopicPartition id = new TopicPartition(use.topic(), use.partition());
+        Fetched before = fetched.get(id);
+        add(Count.FETCHED, use.records());
+        if (use.kind() == OffsetUse.Kind.OUT_OF_RANGE
+                || (before == null
+                        ? fetched.size() == OffsetUse.PARTITIONS_MAX
+                        : use.to() == use.from())) {
+            return;
+        }
+        boolean repeats = before != null && use.from() < before.next() && use.to() > before.first();
+        fetched.put(
+                id,
+                before == null
+                        ? new Fetched(use.from(), use.to(), 0, 0)
+                        : new Fetched(
+                                before.first(),
+                                use.to(),
+                                before.repeats() + (repeats ? 1 : 0),
+                                repeats ? use.from() : before.repeatedFrom()));
+        if (use.kind() == OffsetUse.Kind.FETCHED) {
+            Range got = new Range(use.from(), use.to());
+            add(Count.FETCHED_ABORTED, aborted.among(id, got));
+            unfiltered.merge(
+                    id,
+                    got,
+                    (known, _) ->
+                            known.to() == got.from() ? new Range(known.from(), got.to()) : got);
+        }
+    }
+
+    /// Records are aborted that it may have got while their transaction was open.
+    void aborted(AbortedRecordsFold.Written records) {
+        Range got = unfiltered.get(records.id());
+        if (got != null) {
+            add(Count.FETCHED_ABORTED, got.shared(records.records()));
+        }
+    }
+
+    void assigned(String group, List<TopicPartition> partitions) {
+        if ((assigned.size() < KINDS_MAX || assigned.containsKey(group))
+                && !partitions.equals(assigned.put(group, partitions))) {
+            add(Count.ASSIGNMENTS, 1);
+        }
+    }
+
+    void departed(Reason why) {
+        tally(departures, why, 1, KINDS_MAX);
+    }
+
+    private <K> void tally(Map<K, Long> counted, K key, long more, int keysMax) {
+        if (counted.size() < keysMax || counted.containsKey(key)) {
+            counted.merge(key, more, Long::sum);
+            view = null;
+        }
+    }
+
+    ClientAccount view() {
+        if (view == null) {
+            Map<Count, Long> all = new EnumMap<>(counts);
+            List<String> topics =
+                    newestSubscriptions.values().stream()
+                            .flatMap(List::stream)
+                            .distinct()
+                            .sorted()
+                            .toList();
+            view =
+                    new ClientAccount(
+                            clientId,
+                            software,
+                            new TreeMap<>(declared),
+                            topics,
+                            subscribed.stream().filter(each -> !topics.contains(each)).toList(),
+                            assigned.values().stream()
+                                    .flatMap(List::stream)
+                                    .distinct()
+                                    .sorted()
+                                    .toList(),
+                            all,
+                            new TreeMap<>(written),
+                            new TreeMap<>(fetched),
+                            new TreeMap<>(errors),
+                            new LinkedHashMap<>(departures),
+                            sinceMs);
+        }
+        return view;
+    }
+}

@@ -1,0 +1,27 @@
+package dev.vitrine.model.projection.snapshot;
+
+import dev.vitrine.engine.event.TopicPartition;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// The accounts of clients, and what findings compare with the state of their groups.
+///
+/// @param all by client id
+/// @param subscriptions the topics by member id, as far as they are known
+/// @param aheadSinceMs since when a group has had the record at its committed offset
+public record Accounts(
+        Map<String, ClientAccount> all,
+        Map<String, List<String>> subscriptions,
+        Map<Commit, Long> aheadSinceMs) {
+    public static final Accounts NONE = new Accounts(Map.of(), Map.of(), Map.of());
+
+    public record Commit(String group, TopicPartition id) {}
+
+    /// @param name a client id, perhaps with a number
+    public Optional<ClientAccount> of(String name) {
+        return Optional.ofNullable(all.get(name))
+                .or(() -> Optional.ofNullable(all.get(NumberedName.clientIdOf(name))));
+    }
+}

@@ -1,0 +1,76 @@
+package dev.vitrine.model.projection.snapshot;
+
+import dev.vitrine.engine.event.Reason;
+import dev.vitrine.engine.event.TopicPartition;
+
+import java.util.List;
+import java.util.Map;
+
+/// What the brokers have seen of all clients with one client id.
+///
+/// @param software the library with its version; empty if it names none
+/// @param declared the values of each setting, by its name in Kafka's Java client
+/// @param subscribed the topics of its newest subscription in each group
+/// @param written the acknowledged records
+/// @param errors how many answers had each, by texts such as `NOT_ENOUGH_REPLICAS (Produce)`
+/// @param departures how often it ceased to be a member for each reason
+/// @param sinceMs its first connection
+public record ClientAccount(
+        String clientId,
+        String software,
+        Map<String, List<String>> declared,
+        List<String> subscribed,
+        List<String> subscribedEarlier,
+        List<TopicPartition> assigned,
+        Map<Count, Long> counts,
+        Map<TopicPartition, Long> written,
+        Map<TopicPartition, Fetched> fetched,
+        Map<String, Long> errors,
+        Map<Reason, Long> departures,
+        long sinceMs) {
+    /// The most keys that are told apart.
+    public static final int KEYS_MAX = 100;
+
+    public enum Count {
+        CONNECTIONS,
+        OPEN_CONNECTIONS,
+        METADATA_REQUESTS,
+        PRODUCER_IDS,
+        /// Those that stored records.
+        PRODUCE_REQUESTS,
+        WRITTEN,
+        /// Requests whose records were made just after the answer before.
+        AFTER_ANSWER,
+        /// Requests with a timestamp.
+        AGES,
+        AGE_MS_SUM,
+        AGE_MS_MAX,
+        /// The different ones in the sample.
+        KEYS,
+        FETCHES,
+        FETCHED,
+        FETCHED_ABORTED,
+        COMMITS,
+        /// From the first commit to the last.
+        COMMIT_SPAN_MS,
+        ASSIGNMENTS,
+        TRANSACTIONS,
+        COMMITTED_TRANSACTIONS,
+        ABORTED_TRANSACTIONS
+    }
+
+    /// @param first the offset of its first fetch
+    /// @param next the offset after the last record that it got
+    /// @param repeats how often it went back, and got records again
+    /// @param repeatedFrom where it last did that
+    public record Fetched(long first, long next, long repeats, long repeatedFrom) {}
+
+    public long count(Count count) {
+        return counts.getOrDefault(count, 0L);
+    }
+
+    /// Empty if no request has shown the setting.
+    public List<String> values(String setting) {
+        return declared.getOrDefault(setting, List.of());
+    }
+}

@@ -1,0 +1,189 @@
+package dev.vitrine.model.projection.finding;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.vitrine.engine.event.Event;
+import dev.vitrine.engine.event.Reason;
+import dev.vitrine.model.projection.EventsByHand;
+import dev.vitrine.model.projection.snapshot.Snapshot;
+import dev.vitrine.model.projection.snapshot.SnapshotLimits;
+import dev.vitrine.model.projection.snapshot.Subject;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+import java.util.Map;
+
+/// A finding names one cause only if the events show it. `MistakesTest` has real programs.
+final class LookAlikesTest extends EventsByHand {
+    private String why(String name) {
+        Snapshot state = projector.snapshot();
+        return String.join(
+                "\n",
+                FindingLines.why(
+                        state,
+                        name.isEmpty()
+                                ? List.of(new Subject.OfCluster())
+                                : FindingLines.named(state, name)));
+    }
+
+    private void connect(String client, String assignor, String... topics) {
+        emit(new Event.ClientConnected(1, now, client.hashCode(), Event.OUTSIDE, client, "", ""));
+        emit(
+                new Event.ClientDeclared(
+                        1,
+                        now,
+                        client.hashCode(),
+                        client,
+                        Map.of("group.id", "billing", "partition.assignment.strategy", assignor),
+                        List.of(topics)));
+        emit(
+                new Event.RequestReceived(
+                        1,
+                        now,
+                        client.hashCode(),
+                        Event.OUTSIDE,
+                        client,
+                        "SyncGroup",
+                        3,
+                        1,
+                        10,
+                        "billing",
+                        Map.of(),
+                        "billing",
+                        List.of(),
+                        Event.Sender.member(client)));
+    }
+
+    private String afterDropOuts(String assignor, Reason why) {
+        connect("ann", assignor, "orders");
+        for (int round = 1; round <= 6; round++) {
+            emit(new Event.GroupMemberJoined(1, now, "billing", "ann", "ann", ""));
+            group("PreparingRebalance", 2 * round, "ann");
+            group("Stable", 2 * round + 1, "ann");
+            now += 1_000;
+            emit(new Event.GroupMemberLeft(1, now, "billing", "ann", why));
+            group("Empty", 2 * round + 2);
+        }
+        assertThat(Findings.of(projector.snapshot()).all())
+                .map(Finding::kind)
+                .contains(Finding.Kind.REJOINS, Finding.Kind.REBALANCE_LOOP);
+        return why("") + why("ann");
+    }
+
+    @Test
+    void aMemberThatWasRemovedHasNotLeft() {
+        assertThat(
+                        afterDropOuts(
+                                "RoundRobinAssigner",
+                                new Reason.MemberSessionTimedOut("session.timeout.ms", 6_000)))
+                .contains(
+                        "ended 6 times: it was removed after 6 s without a heartbeat."
+                                + " [sessionTimeout]",
+                        "breakpoint")
+                .doesNotContain("max.poll", " left");
+    }
+
+    @Test
+    void aMemberThatSaysWhyItLeftIsBelieved() {
+        assertThat(
+                        afterDropOuts(
+                                "range",
+                                new Reason.MemberRequested(
+                                        "the consumer unsubscribed from all topics")))
+                .contains("unsubscribed from all")
+                .doesNotContain("max.poll");
+    }
+
+    @Test
+    void withoutAReasonBothCausesAreNamed() {
+        assertThat(afterDropOuts("range", new Reason.MemberRequested("")))
+                .contains("unsubscribes or closes, or when its work exceeds max.poll.interval.ms")
+                .doesNotContain("[max.poll");
+    }
+
+    @Test
+    void aSecondSubscriptionReplacesTheFirst() {
+        connect("ann", "range", "emails");
+        connect("ann", "range", "orders");
+        assertThat(why("ann"))
+                .contains("It subscribed to orders,", "Only an earlier subscription had emails.");
+    }
+
+    private void assign(Map<String, List<Integer>> ann, Map<String, List<Integer>> ben) {
+        emit(new Event.TopicCreated(1, now, "emails", "other", Map.of()));
+        applied(Reason.NONE);
+        partition("emails", 0, ALL, 1, 0, Reason.NONE);
+        now += 5_000;
+        emit(
+                new Event.GroupChanged(
+                        1,
+                        now,
+                        "billing",
+                        "classic",
+                        "Stable",
+                        1,
+                        "range",
+                        "ann",
+                        List.of(
+                                new Event.GroupMember("ann", "ann", "", ann),
+                                new Event.GroupMember("ben", "ben", "", ben))));
+        now += 20_000;
+        applied(Reason.NONE);
+    }
+
+    @Test
+    void differentSubscriptionsAreNotTooFewPartitions() {
+        connect("ann", "range", "orders");
+        connect("ben", "range", "emails");
+        assign(Map.of(), Map.of("orders", List.of(0)));
+        assertThat(why("emails"))
+                .contains(
+                        "partitions of emails, orders have no reader",
+                        "ben subscribed to emails, but was given orders-0.",
+                        "[group.id]");
+        assertThat(why("")).doesNotContain("more partitions", "poll");
+    }
+
+    @Test
+    void differentSubscriptionsWithAReaderForEachAreNoProblem() {
+        connect("ann", "range", "orders");
+        connect("ben", "range", "emails");
+        assign(Map.of("orders", List.of(0)), Map.of("emails", List.of(0)));
+        assertThat(why("")).doesNotContain("problem:", "have the rest");
+    }
+
+    @Test
+    void anAssignorThatLeavesAMemberIdleIsNotTooFewPartitions() {
+        connect("ann", "range", "emails", "orders");
+        connect("ben", "range", "emails", "orders");
+        assign(Map.of("orders", List.of(0), "emails", List.of(0)), Map.of());
+        assertThat(why("ben"))
+                .contains("The assignor range gave them to other members.")
+                .doesNotContain("more partitions");
+    }
+
+    @Test
+    void aBrokerWithoutReplicasIsNamedOnlyOnRequest() {
+        emit(
+                new Event.PartitionChanged(
+                        1, now, "orders", 0, List.of(2, 3), List.of(2, 3), 2, 1, 99));
+        applied(Reason.NONE);
+        emit(new Event.ClientConnected(1, now, 1, Event.OUTSIDE, "a\nb", "librdkafka 2.8.0", ""));
+        assertThat(why(""))
+                .contains("No problem was found", "a?b (librdkafka 2.8.0)", "A broker cannot see")
+                .doesNotContain("no replica");
+        assertThat(why("1")).contains("Broker 1 has no replica");
+    }
+
+    @Test
+    void accountsAreLimitedAndTheNewestStay() {
+        for (int i = 0; i < 1_000; i++) {
+            emit(new Event.ClientConnected(1, now, i, Event.OUTSIDE, "producer-" + i, "", ""));
+            emit(new Event.ClientDisconnected(1, now, i));
+        }
+        assertThat(projector.snapshot().usage().accounts().all())
+                .hasSize(SnapshotLimits.CLIENTS_MAX)
+                .containsKey("producer-999");
+    }
+}
