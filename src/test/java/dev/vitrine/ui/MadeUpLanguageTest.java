@@ -62,13 +62,16 @@ final class MadeUpLanguageTest {
 
     private static final Pattern WORD = Pattern.compile("[a-zA-Z][\\w.=…-]*[\\w…]");
 
+    /// The settings and calls at the end of a line of an account, as a program spells them.
+    private static final Pattern CALLS = Pattern.compile(" \\[[\\w.()]+(, [\\w.()]+)*]$");
+
     /// Settings, constants, ids and API names, and words that are cut off.
     private static final Pattern IDENTIFIER = Pattern.compile(".*([\\d._=…]|[a-z][A-Z]).*");
 
     /// Units, names of products, of metrics and of the timings, and values of settings.
     private static final String UNIVERSAL =
             "ms req svg vitrine apache-kafka-java records-lag-max client-id classroom true false on"
-                    + " off  all delete producer classic range";
+                    + " off  all delete producer classic range cooperative-sticky";
 
     @TempDir Path folder;
 
@@ -195,7 +198,8 @@ final class MadeUpLanguageTest {
             words(
                             untranslated.stream()
                                     .reduce(
-                                            text.replace("\u200A", ""),
+                                            CALLS.matcher(text.replace("\u200A", ""))
+                                                    .replaceFirst(""),
                                             (rest, known) -> rest.replace(known, "")))
                     .filter(word -> !IDENTIFIER.matcher(word).matches())
                     .map(word -> word.toLowerCase(Locale.ROOT))
