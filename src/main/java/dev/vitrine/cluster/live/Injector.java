@@ -26,6 +26,10 @@ final class Injector {
     private final DilatableClock clock;
     private final Consumer<Event> events;
 
+    /// Completes when the newest fault of a link is reported. The next one waits for that, because
+    /// the nodes may confirm them in another order.
+    private CompletableFuture<Void> linksReported = CompletableFuture.completedFuture(null);
+
     /// @param cluster starts and ends nodes
     Injector(
             Cluster cluster,
@@ -250,7 +254,9 @@ final class Injector {
             // A node that ends in the meantime has no links.
             nodes.add(run.linksChanged().exceptionally(_ -> false));
         }
-        return inEffect(nodes, fault);
+        nodes.add(linksReported.handle((_, _) -> true));
+        linksReported = inEffect(nodes, fault);
+        return linksReported;
     }
 
     private void check(Route route) {
