@@ -54,7 +54,10 @@ final class SeenRun implements LogPort, ReceivedRecords {
             projector.apply(event);
         }
         taken = look.events();
-        reports.outsideEvents().forEach(history::take);
+        // What a program from outside does is no action in the window.
+        reports.outsideEvents().stream()
+                .filter(each -> !(each instanceof Event.ActionBegan))
+                .forEach(history::take);
         reports.inside().forEach(ledger::apply);
         reports.inside().forEach(history.score::take);
         Stream.concat(reports.inside().stream(), reports.outside().stream())

@@ -69,7 +69,7 @@ record ProducerLines(Snapshot now, ClientAccount account) {
 
     private AccountLine age() {
         long meanMs = account.count(Count.AGE_MS_SUM) / account.count(Count.AGES);
-        long maxMs = account.count(Count.AGE_MS_MAX);
+        long maxMs = account.count(Count.OLDEST_MS);
         if (meanMs <= -OLD_MS) {
             return AccountLine.of(
                     true,

@@ -122,7 +122,7 @@ final class AccountFold implements Copyable {
                     long waitedMs = e.atMs() - ageMs - storedAtMs;
                     add(Count.AGES, 1);
                     add(Count.AGE_MS_SUM, ageMs);
-                    raise(Count.AGE_MS_MAX, ageMs);
+                    raise(Count.OLDEST_MS, ageMs);
                     add(
                             Count.AFTER_ANSWER,
                             waitedMs >= -ROUNDING_MS && waitedMs <= AFTER_ANSWER_MS ? 1 : 0);

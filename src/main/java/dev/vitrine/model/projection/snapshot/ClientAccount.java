@@ -44,7 +44,7 @@ public record ClientAccount(
         /// Requests with a timestamp.
         AGES,
         AGE_MS_SUM,
-        AGE_MS_MAX,
+        OLDEST_MS,
         /// The different ones in the sample.
         KEYS,
         FETCHES,
