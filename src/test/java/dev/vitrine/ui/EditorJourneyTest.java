@@ -235,4 +235,18 @@ final class EditorJourneyTest {
         var _ = saved();
         assertThat(file).hasContent(theirs);
     }
+
+    @Test
+    void aLessonWithoutFactsIsNotShownAsChecked() {
+        open.click("#all-lessons");
+        open.choose("new-lesson");
+        reads("#edit-verdict", "Plays");
+        List<Lesson.Step> steps = saved().allSteps();
+        for (int i = 0; i < steps.size(); i++) {
+            open.click("#edit-step-" + (i + 1));
+            steps.get(i).expectations().forEach(fact -> open.click(fact.text()));
+        }
+        reads("#edit-verdict", "Not checked: it has no facts");
+        assertThat(saved().facts()).isEmpty();
+    }
 }

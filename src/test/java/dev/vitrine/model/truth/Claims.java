@@ -83,6 +83,7 @@ final class Claims {
         SignClaims.addTo(this);
         RecordClaims.addTo(this);
         ScoreClaims.addTo(this);
+        AclClaims.addTo(this);
         ClusterDetailClaims.addTo(this);
         ClientDetailClaims.addTo(this);
     }

@@ -199,7 +199,10 @@ final class ClientDetailClaims {
         claims.add(
                 "client",
                 "Runs: outside|@, external client.*",
-                (it, _) -> RandomStudent.isOutside(it.client()));
+                (it, truth) ->
+                        RandomStudent.isOutside(it.client())
+                                || (it.client().startsWith("adminclient-")
+                                        && truth.history.has("did command .*")));
         claims.add(
                 "client",
                 "Runs: in this window|@, runs inside Vitrine.*",

@@ -1,6 +1,7 @@
 package dev.vitrine.model.truth;
 
 import dev.vitrine.cluster.live.Cluster;
+import dev.vitrine.cluster.live.ClusterConfig;
 import dev.vitrine.cluster.live.ClusterException;
 import dev.vitrine.cluster.live.EventHub;
 import dev.vitrine.cluster.live.LoggedRecords;
@@ -25,6 +26,7 @@ import dev.vitrine.model.truth.SeenRun.Moment;
 import dev.vitrine.run.ClusterSetup;
 import dev.vitrine.run.LiveRun;
 import dev.vitrine.run.action.ActionExecutor;
+import dev.vitrine.run.action.ActionLog;
 import dev.vitrine.run.player.replay.LessonFromSession;
 import dev.vitrine.run.player.replay.RecordedSession;
 import dev.vitrine.ui.model.StartingPoint;
@@ -79,9 +81,13 @@ final class FreePlay implements AutoCloseable {
     private final Auditor auditor;
 
     FreePlay() {
+        this(SETUP.config(TIMINGS, null));
+    }
+
+    FreePlay(ClusterConfig config) {
         EventHub hub = new EventHub();
         events = hub.open(EVENTS_MAX);
-        run = LiveRun.start(SETUP.config(TIMINGS, null), TIMINGS, hub);
+        run = LiveRun.start(config, TIMINGS, hub);
         run.cluster().awaitReady(Duration.ofMinutes(2));
         outside =
                 new Workload(run.cluster()::bootstrap, run.cluster().clientClock(), ofOutside::add);
@@ -136,6 +142,13 @@ final class FreePlay implements AutoCloseable {
                 log.add("refused: " + e.getMessage());
             }
         });
+    }
+
+    /// The actions that were not refused.
+    List<Action> done() {
+        return run.executor().actionLog().actionsUntil(Long.MAX_VALUE).stream()
+                .map(ActionLog.Done::action)
+                .toList();
     }
 
     String bootstrap() {

@@ -18,6 +18,14 @@ final class SentenceClaims {
     private static void ofActions(Claims claims) {
         claims.add(
                 "sentence",
+                "@ was asked to acknowledge a record",
+                (it, truth) -> truth.history.has("did (accept|release|reject) " + it.word(1)));
+        claims.add(
+                "sentence",
+                "The users or their ACLs were changed",
+                (_, truth) -> truth.history.has("did (\\w+User|\\w+Acl) .*"));
+        claims.add(
+                "sentence",
                 "Broker # lost power",
                 (it, truth) ->
                         truth.history.has("did power-loss " + it.number(1))

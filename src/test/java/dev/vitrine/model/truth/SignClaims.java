@@ -546,7 +546,7 @@ final class SignClaims {
                 "it needs users, quotas, racks, tables, Kafka Streams or bad records, which the"
                         + " student does not set up; the facts of their lessons check it",
                 """
-                USER ACL REFUSED QUOTA THROTTLED LOAD READS_FROM DATABASE REPARTITION_TOPIC
+                USER REFUSED QUOTA THROTTLED LOAD READS_FROM DATABASE REPARTITION_TOPIC
                 STATE_STORE CHANGELOG FAILURE DEAD_LETTER
                 """);
         exempt(
