@@ -8,6 +8,7 @@ import dev.vitrine.cluster.workload.WorkloadException;
 import dev.vitrine.engine.config.BrokerSettings;
 import dev.vitrine.engine.config.Settings;
 import dev.vitrine.engine.config.TopicSettings;
+import dev.vitrine.model.projection.snapshot.Subject;
 
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.producer.ProducerConfig;
@@ -16,6 +17,8 @@ import java.math.BigDecimal;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -53,6 +56,9 @@ public record ChangeableSetting(Owner owner, String name, String setting, List<S
 
     /// How long a consumer works on each record.
     public static final String PROCESSING_MS = "processingMs";
+
+    /// Whether a consumer goes on after a record that it cannot process.
+    public static final String SKIPS_FAILURES = "skipsFailures";
 
     /// The transactional id of a consumer that writes results, or [#DEFAULT] for none.
     public static final String TRANSACTIONAL_ID = "transactionalId";
@@ -93,7 +99,12 @@ public record ChangeableSetting(Owner owner, String name, String setting, List<S
         return switch (owner) {
             case PRODUCER -> with(ProducerConfig.configNames(), ACKS, KEYS, RECORDS_PER_SECOND);
             case CONSUMER ->
-                    with(ConsumerConfig.configNames(), COMMIT, PROCESSING_MS, TRANSACTIONAL_ID);
+                    with(
+                            ConsumerConfig.configNames(),
+                            COMMIT,
+                            PROCESSING_MS,
+                            SKIPS_FAILURES,
+                            TRANSACTIONAL_ID);
             case TOPIC -> with(TopicSettings.ALL.keySet(), PARTITIONS);
             case PARTITION -> with(List.of(), REPLICAS);
             case GROUP -> with(List.of(), CONSUMERS);
@@ -118,6 +129,7 @@ public record ChangeableSetting(Owner owner, String name, String setting, List<S
                 case CONSUMER ->
                         in(
                                 ConsumerPlan.of(name, "any", "any")
+                                        .withFailures(new ConsumerPlan.Failures("any", false, ""))
                                         .withOutput(new Output("any", "")),
                                 value);
                 case GROUP -> number(value);
@@ -157,6 +169,29 @@ public record ChangeableSetting(Owner owner, String name, String setting, List<S
 
     // ---- the plans of clients ------------------------------------------------------------------
 
+    /// The value that an action gives to this setting of a client or a topic.
+    Optional<String> setBy(Action action) {
+        if (action.startedClient().equals(name)) {
+            if (owner == Owner.PRODUCER && action instanceof Action.StartProducer(var plan)) {
+                return Optional.of(of(plan));
+            }
+            if (owner == Owner.CONSUMER && action instanceof Action.StartConsumer(var plan)) {
+                return Optional.of(of(plan));
+            }
+        } else if (owner == Owner.TOPIC && action.subjects().contains(new Subject.OfTopic(name))) {
+            if (action instanceof Action.CreateTopic(var topic)) {
+                return Optional.of(topic.settings().getOrDefault(setting, DEFAULT));
+            }
+            if (action instanceof Action.Configure set && set.setting().equals(setting)) {
+                return Optional.of(Objects.requireNonNullElse(set.value(), DEFAULT));
+            }
+            if (action instanceof Action.CreatePartitions more && setting.equals(PARTITIONS)) {
+                return Optional.of(Integer.toString(more.partitions()));
+            }
+        }
+        return Optional.empty();
+    }
+
     /// The value in the plan of a producer.
     public String of(ProducerPlan plan) {
         return switch (setting) {
@@ -174,6 +209,7 @@ public record ChangeableSetting(Owner owner, String name, String setting, List<S
     public String of(ConsumerPlan plan) {
         return switch (setting) {
             case COMMIT -> plan.commit().text();
+            case SKIPS_FAILURES -> Boolean.toString(plan.failures().skipped());
             case PROCESSING_MS -> Long.toString(plan.processingMs());
             case TRANSACTIONAL_ID ->
                     plan.output().isTransactional() ? plan.output().transactionalId() : DEFAULT;
@@ -217,6 +253,12 @@ public record ChangeableSetting(Owner owner, String name, String setting, List<S
             return plan.with(
                     plan.commit(),
                     Long.parseLong(matching(value, "\\d{1,9}", "a whole number of milliseconds")));
+        }
+        if (setting.equals(SKIPS_FAILURES)) {
+            boolean skips = Boolean.parseBoolean(matching(value, "true|false", "true or false"));
+            return plan.withFailures(
+                    new ConsumerPlan.Failures(
+                            plan.failures().on(), skips, plan.failures().deadLetterTopic()));
         }
         if (setting.equals(TRANSACTIONAL_ID)) {
             // A consumer with transactions commits in them.

@@ -30,6 +30,8 @@ import java.util.stream.Stream;
 /// @param knows the terms that earlier lessons have explained; null if the stage shows all labels
 /// @param challenge what the student may change before the only chapter, which is a test; null for
 ///   a lesson of steps
+/// @param puzzle the goal of the student's moves; null for other lessons. The challenge after a win
+///   has it, too
 /// @param exercise the task for a program that the chapters test; null for other lessons
 /// @param measures what a comparison measures; empty if the lesson does not say
 /// @param sideBySide null for a lesson with one cluster
@@ -46,6 +48,7 @@ public record Lesson(
         int minutes,
         @Nullable List<Term> knows,
         @Nullable Challenge challenge,
+        @Nullable Puzzle puzzle,
         @Nullable Exercise exercise,
         List<Measure> measures,
         @Nullable SideBySide sideBySide,
@@ -78,6 +81,7 @@ public record Lesson(
                 minutes,
                 knows,
                 challenge,
+                null,
                 null,
                 List.of(),
                 null,
@@ -260,6 +264,21 @@ public record Lesson(
             String explanation,
             String variation,
             Guidance guidance) {
+        /// A step that only says something, and acts.
+        public static Step of(String narration, List<Action> actions) {
+            return new Step(
+                    narration,
+                    ViewDirective.UNCHANGED,
+                    List.of(),
+                    null,
+                    actions,
+                    List.of(),
+                    List.of(),
+                    "",
+                    "",
+                    Guidance.NONE);
+        }
+
         /// Whether the output of the step before stays, because the question may be about it.
         public boolean keepsOutput() {
             return (question != null && actions.isEmpty())
@@ -341,6 +360,7 @@ public record Lesson(
                 minutes,
                 knows,
                 challenge,
+                puzzle,
                 exercise,
                 measures,
                 sideBySide,
@@ -370,15 +390,16 @@ public record Lesson(
                 .applyTo(
                         new Lesson(
                                 id, title, summary, watchFor, level, tags, timings, topology,
-                                chapters, minutes, knows, challenge, exercise, measures, sides,
-                                wording));
+                                chapters, minutes, knows, challenge, puzzle, exercise, measures,
+                                sides, wording));
     }
 
-    Lesson withChallenge(Challenge other) {
+    /// @param task replaces the summary
+    Lesson withChallenge(Challenge other, String task) {
         return new Lesson(
                 id,
                 title,
-                summary,
+                task,
                 watchFor,
                 level,
                 tags,
@@ -388,6 +409,7 @@ public record Lesson(
                 minutes,
                 knows,
                 other,
+                puzzle,
                 exercise,
                 measures,
                 sideBySide,
@@ -413,6 +435,7 @@ public record Lesson(
                 minutes,
                 knows,
                 challenge,
+                puzzle,
                 exercise,
                 measures,
                 sideBySide,
@@ -515,6 +538,11 @@ public record Lesson(
 
     public boolean isExercise() {
         return exercise != null;
+    }
+
+    /// False for the challenge that follows a puzzle.
+    public boolean isPuzzle() {
+        return puzzle != null && challenge == null;
     }
 
     public boolean isChallenge() {

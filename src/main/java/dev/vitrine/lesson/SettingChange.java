@@ -50,7 +50,8 @@ public record SettingChange(ChangeableSetting setting, String value) {
                             challenge.hints(),
                             solution,
                             challenge.success(),
-                            challenge.references()));
+                            challenge.references()),
+                    lesson.summary());
         }
         return lesson.withTopology(applyTo(lesson.topology()))
                 .withChapters(lesson.chapters().stream().map(this::applyTo).toList());

@@ -101,7 +101,8 @@ final class NewsActions implements NewsBar.Actions {
                                         && !each.equals(said))
                         .count());
         String time = time();
-        if (headline == null || !time.isEmpty()) {
+        // In a puzzle the student wants the trouble.
+        if (headline == null || !time.isEmpty() || lessons.puzzle().isShown()) {
             remedy = null;
             remedyOf = null;
         } else if (!List.of(found, headline.text()).equals(remedyOf)) {
@@ -184,7 +185,10 @@ final class NewsActions implements NewsBar.Actions {
 
     private Optional<Catalogue.Entry> lesson() {
         Catalogue all = lessons.catalogueProperty().get();
-        return all == null || headline == null || view.model().snapshot().isWatched()
+        return all == null
+                        || headline == null
+                        || lessons.puzzle().isShown()
+                        || view.model().snapshot().isWatched()
                 ? Optional.empty()
                 : all.find(NewsLessons.idFor(headline));
     }

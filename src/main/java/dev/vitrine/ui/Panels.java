@@ -119,6 +119,7 @@ final class Panels {
             Node topBar,
             Notifications messages,
             NewsActions news,
+            Node puzzle,
             Node filmBar,
             Node timeBar,
             GlossaryPanel glossary) {
@@ -157,7 +158,8 @@ final class Panels {
                     lastRow.setRight(isWide ? drawer.tabs() : null);
                 });
         VBox bars = new VBox(filmBar, lastRow);
-        frame.setBottom(new VBox(news.bar(), fold(Side.BOTTOM), bars));
+        VBox sentences = new VBox(news.bar(), puzzle);
+        frame.setBottom(new VBox(sentences, fold(Side.BOTTOM), bars));
         VBox top = new VBox(topBar, metrics);
         frame.setTop(top);
         top.heightProperty()
@@ -180,6 +182,7 @@ final class Panels {
                                 stage,
                                 right(),
                                 news.bar(),
+                                puzzle,
                                 timeBar,
                                 drawer.firstStop());
         followPreferences(frame);
@@ -190,8 +193,8 @@ final class Panels {
                                 top.getHeight()
                                         + STAGE_HEIGHT_MIN
                                         + bars.getHeight()
-                                        + news.bar().getHeight());
-        news.bar().heightProperty().subscribe(fit);
+                                        + sentences.getHeight());
+        sentences.heightProperty().subscribe(fit);
         top.heightProperty().subscribe(fit);
         bars.heightProperty().subscribe(fit);
     }

@@ -46,6 +46,7 @@ import dev.vitrine.ui.glossary.GlossaryPanel;
 import dev.vitrine.ui.lecture.Lecture;
 import dev.vitrine.ui.lesson.AnswerSaving;
 import dev.vitrine.ui.lesson.LessonSidebar;
+import dev.vitrine.ui.lesson.PuzzleBar;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Phase;
 import dev.vitrine.ui.model.StartingPoint;
@@ -282,7 +283,16 @@ public final class VitrineWindow implements AutoCloseable {
                         inspector,
                         records,
                         tabs);
-        panels.arrange(regions, bar.row(), notifications, news, films.bar(), timeBar, glossary);
+        panels.arrange(
+                regions,
+                bar.row(),
+                notifications,
+                news,
+                new PuzzleBar(
+                        lesson, () -> lessons.goTo(1, 1), lessons::startNext, lessons::prevent),
+                films.bar(),
+                timeBar,
+                glossary);
         regions.layouts().getChildren().addAll(layout.view(), busy);
         regions.root().getChildren().add(overlays.node());
         regions.root().getChildren().add(lecture.cover());

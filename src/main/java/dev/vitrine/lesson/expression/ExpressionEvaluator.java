@@ -208,6 +208,7 @@ public final class ExpressionEvaluator implements ExpressionValues {
                     ADDING,
                     REMOVING,
                     PREFERRED,
+                    LEADING,
                     ELIGIBLE,
                     HIGHEST_READ ->
                     ofPartition(function, partition(arguments));
@@ -266,6 +267,12 @@ public final class ExpressionEvaluator implements ExpressionValues {
                                             && name(arguments, 1).equals(fate.key()));
             case REMOVED ->
                     counted(name(arguments), fate -> fate.state() == RecordFate.State.REMOVED);
+            case REMOVED_UNREAD ->
+                    counted(
+                            name(arguments),
+                            fate ->
+                                    fate.state() == RecordFate.State.REMOVED
+                                            && fate.consumed() == 0);
             case ABORTED ->
                     counted(name(arguments), fate -> fate.state() == RecordFate.State.ABORTED);
             case PRODUCER_EPOCH -> producerEpoch(name(arguments));
@@ -375,6 +382,7 @@ public final class ExpressionEvaluator implements ExpressionValues {
             case ADDING -> Value.Numbers.of(view.adding());
             case REMOVING -> Value.Numbers.of(view.removing());
             case PREFERRED -> Value.of(view.preferredLeader());
+            case LEADING -> Value.Numbers.of(view.past().selfLeaders());
             case ELIGIBLE -> Value.Numbers.of(view.elr());
             case FOLLOWERS ->
                     Value.Numbers.of(

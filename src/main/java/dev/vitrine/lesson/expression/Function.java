@@ -50,6 +50,11 @@ public enum Function {
             PARTITION),
     RACKS("racks", NUMBER, "the number of racks that hold a replica of a partition", PARTITION),
     PREFERRED("preferred", NUMBER, "the preferred leader of a partition", PARTITION),
+    LEADING(
+            "leading",
+            NUMBERS,
+            "the brokers that believe that they lead a partition, also a leader that was replaced",
+            PARTITION),
     ELIGIBLE(
             "eligible",
             NUMBERS,
@@ -226,6 +231,7 @@ public enum Function {
             NUMBER,
             "the number of acknowledged records that retention or compaction has removed",
             TOPIC),
+    REMOVED_UNREAD("removedUnread", NUMBER, "the number of those that no consumer had read", TOPIC),
     ABORTED(
             "aborted",
             NUMBER,
@@ -571,7 +577,15 @@ public enum Function {
     /// Whether computing it needs the contents of the logs.
     boolean needsAudit() {
         return switch (this) {
-            case LOST, DUPLICATES, LOST_BUT_READ, KEPT, REMOVED, ABORTED, CHECKSUM -> true;
+            case LOST,
+                    DUPLICATES,
+                    LOST_BUT_READ,
+                    KEPT,
+                    REMOVED,
+                    REMOVED_UNREAD,
+                    ABORTED,
+                    CHECKSUM ->
+                    true;
             case RUNNING,
                     ENDED,
                     RESULTS,
@@ -654,7 +668,9 @@ public enum Function {
                     DELETED_UNREAD,
                     SKIPPED,
                     READ_ABORTED,
-                    READ_TWICE ->
+                    READ_TWICE,
+                    LEADING,
+                    REMOVED_UNREAD ->
                     true;
             default -> false;
         };

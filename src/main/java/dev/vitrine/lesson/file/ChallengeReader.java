@@ -51,14 +51,14 @@ final class ChallengeReader {
         return new Challenge(
                 fields.parts("mayChange", this::setting),
                 fields.texts("hints"),
-                fields.has("solution") ? solution(fields) : Map.of(),
+                values(fields, "solution"),
                 success,
                 marked.references());
     }
 
     // ---- what may be changed -------------------------------------------------------------------
 
-    private ChangeableSetting setting(SchemaFields fields) {
+    ChangeableSetting setting(SchemaFields fields) {
         String kind = fields.chosen();
         Owner owner = Owner.valueOf(kind.toUpperCase(Locale.ROOT));
         String name = fields.existingName(kind, kind, names(owner));
@@ -111,12 +111,16 @@ final class ChallengeReader {
         return all;
     }
 
-    private Map<String, String> solution(SchemaFields fields) {
+    /// Values for the settings that were read; none without the field.
+    Map<String, String> values(SchemaFields fields, String name) {
+        if (!fields.has(name)) {
+            return Map.of();
+        }
         Map<String, String> solution =
-                ChallengeSolution.read(source, fields.required("solution"), mayChange);
+                ChallengeSolution.read(source, fields.required(name), mayChange);
         solution.forEach((key, value) -> {
             ChangeableSetting setting = Objects.requireNonNull(mayChange.get(key));
-            fields.check("solution", () -> setting.check(value, topology.brokers()));
+            fields.check(name, () -> setting.check(value, topology.brokers()));
         });
         return solution;
     }

@@ -11,6 +11,8 @@ import dev.vitrine.lesson.Lesson.Chapter;
 import dev.vitrine.lesson.Lesson.Clients;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Lesson.Topology;
+import dev.vitrine.lesson.Puzzle;
+import dev.vitrine.lesson.PuzzleLessons;
 import dev.vitrine.lesson.ShownNames;
 import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.lesson.Wording;
@@ -111,6 +113,7 @@ public final class LessonReader {
         List<Chapter> chapters;
         Challenge challenge = null;
         Exercise exercise = null;
+        Puzzle puzzle = null;
         if (fields.has("exercise")) {
             ExerciseReader reader = new ExerciseReader(symbols, actions, steps);
             exercise = reader.exercise(fields.part("exercise"));
@@ -122,6 +125,16 @@ public final class LessonReader {
                     part.numberedParts("steps", (step, place) -> step(step, "1." + place, false));
             DiagnosisReader reader = new DiagnosisReader(source, symbols, actions, warnings, part);
             chapters = List.of(reader.read(shared).chapter(fields.text("title")));
+        } else if (fields.has("puzzle")) {
+            chapters = List.of();
+            puzzle =
+                    new PuzzleReader(
+                                    source,
+                                    symbols,
+                                    actions,
+                                    warnings,
+                                    new ChallengeReader(source, symbols, topology))
+                            .read(fields.part("puzzle"));
         } else if (fields.has("challenge")) {
             ChallengeReader reader = new ChallengeReader(source, symbols, topology);
             chapters = List.of(reader.test(fields.part("challenge"), actions, steps));
@@ -147,6 +160,7 @@ public final class LessonReader {
                         fields.integer("minutes"),
                         fields.has("knows") ? StepReader.terms(fields, "knows") : null,
                         challenge,
+                        puzzle,
                         exercise,
                         fields.parts("measures", steps::measure),
                         null,
@@ -157,6 +171,9 @@ public final class LessonReader {
                                 fields.texts("learnt"),
                                 code(fields, folder),
                                 names));
+        if (puzzle != null) {
+            read = new PuzzleLessons(read).solved(puzzle.solutions().getFirst());
+        }
         String shown = read.wording().card().step();
         if (!shown.isEmpty() && !read.stepNumbers().contains(shown)) {
             throw fields.part("card")

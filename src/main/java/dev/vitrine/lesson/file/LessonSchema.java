@@ -472,7 +472,7 @@ public final class LessonSchema {
             choice(
                     "lesson",
                     "a lesson",
-                    List.of("chapters", "challenge", "diagnosis", "exercise"),
+                    List.of("chapters", "challenge", "diagnosis", "exercise", "puzzle"),
                     field(
                             "$schema",
                             new Text(),
@@ -558,6 +558,11 @@ public final class LessonSchema {
                             new Part(CHALLENGE),
                             "Instead of chapters: the student changes the cluster until it passes a"
                                     + " test."),
+                    field(
+                            "puzzle",
+                            new Part(PuzzleSchema.puzzle(STEP, CHALLENGE, CONDITION)),
+                            "Instead of chapters: the student breaks the cluster in a few moves."
+                                    + " The summary is the goal."),
                     field(
                             "diagnosis",
                             new Part(DiagnosisSchema.diagnosis(STEP)),

@@ -18,6 +18,7 @@ import dev.vitrine.lesson.Lesson.Clients;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Lesson.Topology;
 import dev.vitrine.lesson.Measure;
+import dev.vitrine.lesson.Puzzle;
 import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.SideBySide;
@@ -74,6 +75,8 @@ public final class LessonWriter {
             write(json.part("diagnosis"), diagnosis);
         } else if (lesson.exercise() != null) {
             write(json.part("exercise"), lesson.exercise(), lesson.chapters());
+        } else if (lesson.puzzle() != null) {
+            write(json.part("puzzle"), lesson.puzzle());
         } else if (lesson.challenge() == null) {
             json.parts("chapters", lesson.chapters(), LessonWriter::write);
         } else {
@@ -158,6 +161,53 @@ public final class LessonWriter {
         json.parts("test", test.steps(), (part, step) -> write(part.as(LessonSchema.STEP), step));
         json.put("solution", challenge.solution());
         json.put("success", Reference.marked(challenge.success(), challenge.references()));
+    }
+
+    private static void write(FieldWriter json, Puzzle puzzle) {
+        FieldWriter goal = json.part("goal");
+        goal.put("let", names(puzzle.goal().lets()));
+        goal.put("while", Objects.toString(puzzle.goal().lasting(), ""));
+        goal.put("forMs", puzzle.goal().forMs());
+        goal.put("when", puzzle.goal().condition().toString());
+        json.putAlways("moves", puzzle.movesMax());
+        json.parts(
+                "forbid",
+                puzzle.forbidden(),
+                (part, rule) -> {
+                    part.put("actions", rule.actions());
+                    part.put("on", rule.on());
+                    part.put("why", rule.why());
+                });
+        json.put("hints", puzzle.hints());
+        json.parts(
+                "solutions",
+                puzzle.solutions(),
+                (part, solution) -> {
+                    part.parts("moves", solution.moves(), LessonWriter::write);
+                    part.putAlways("remedy", solution.remedy());
+                });
+        json.put("success", puzzle.success());
+        write(json.part("prevent"), puzzle.prevention());
+    }
+
+    private static void write(FieldWriter json, Puzzle.Move move) {
+        write(json.as(LessonSchema.STEP), move.step());
+        json.put("pauseMs", move.pauseMs());
+    }
+
+    private static void write(FieldWriter json, Puzzle.Prevention prevention) {
+        json.put("task", prevention.task());
+        json.parts("mayChange", prevention.mayChange(), LessonWriter::write);
+        json.put("hints", prevention.hints());
+        json.parts("expect", prevention.facts(), LessonWriter::write);
+        json.parts(
+                "remedies",
+                prevention.remedies(),
+                (part, remedy) -> {
+                    part.put("with", remedy.settings());
+                    part.put("explain", remedy.explanation());
+                    part.put("cost", remedy.cost());
+                });
     }
 
     private static void write(FieldWriter json, Diagnosis diagnosis) {

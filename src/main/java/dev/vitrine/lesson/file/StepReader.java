@@ -131,7 +131,7 @@ final class StepReader {
         return all;
     }
 
-    private List<Binding> lets(SchemaFields fields) {
+    List<Binding> lets(SchemaFields fields) {
         Json json = fields.required("let");
         if (!(json instanceof Json.Obj object)) {
             throw fields.wrong(
@@ -204,7 +204,7 @@ final class StepReader {
                 marked.references());
     }
 
-    private ParsedExpression condition(SchemaFields fields, String name) {
+    ParsedExpression condition(SchemaFields fields, String name) {
         return new ParsedExpression(
                 ExpressionReader.condition(source, fields.string(name), symbols));
     }

@@ -187,13 +187,28 @@ public final class ActionExecutor {
     ///
     /// @throws ClusterException as [#execute]. If one action is not allowed, none runs
     public void executeAll(List<Action> actions) {
+        checkLimits(actions);
+        UserRequest.run(() -> runInOrder(actions));
+    }
+
+    /// Why a user may not run these actions now; empty if the limits allow them.
+    public String refusal(List<Action> actions) {
+        try {
+            checkLimits(actions);
+            return "";
+        } catch (ClusterException e) {
+            return String.valueOf(e.getMessage());
+        }
+    }
+
+    /// A client that starts again does not count as stopped.
+    private void checkLimits(List<Action> actions) {
         Set<String> started =
                 actions.stream().map(Action::startedClient).collect(Collectors.toSet());
         actions.stream()
                 .filter(each ->
                         !(each instanceof Action.StopClient(String name) && started.contains(name)))
                 .forEach(limits);
-        UserRequest.run(() -> runInOrder(actions));
     }
 
     private void runInOrder(List<Action> actions) {

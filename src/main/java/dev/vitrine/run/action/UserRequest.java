@@ -15,7 +15,27 @@ public final class UserRequest {
     private final List<Action> actions = new ArrayList<>();
     private Consumer<List<Action>> onEnd = _ -> {};
 
+    private boolean isUndo;
+
     private UserRequest() {}
+
+    /// As [#run], for work that takes an earlier request back.
+    public static void undo(Runnable work) {
+        run(() -> {
+            CURRENT.get().isUndo = true;
+            work.run();
+        });
+    }
+
+    /// Whether this thread takes a request back.
+    public static boolean isUndoing() {
+        return CURRENT.isBound() && CURRENT.get().isUndo;
+    }
+
+    /// Whether the request of this thread has run an action already.
+    public static boolean isUnderWay() {
+        return CURRENT.isBound() && CURRENT.get().hasBegun();
+    }
 
     /// All actions that the work runs on this thread belong to one request.
     public static void run(Runnable work) {

@@ -43,6 +43,11 @@ public interface Audience {
         return challenge.solution();
     }
 
+    /// Whether a student still makes the moves of a puzzle. The player asks again and again.
+    default boolean isSolving(GoalWatch goal) {
+        return false;
+    }
+
     /// The test of a challenge begins.
     ///
     /// @param values of the settings that the student may change, by

@@ -62,9 +62,10 @@ final class ChallengeRun {
     // ---- before the test -----------------------------------------------------------------------
 
     /// Lets the student change the cluster. Returns when the test can start.
-    void prepare(Audience audience) throws InterruptedException {
-        settle(audience);
-        goOn();
+    ///
+    /// @param keepsSending whether the test begins while records are on their way
+    void prepare(Audience audience, boolean keepsSending) throws InterruptedException {
+        awaitStart(audience, keepsSending);
         Map<String, String> before = settings.values(observer.now());
         executor.setLimits(action -> {
             if (!settings.allows(action)) {
@@ -89,8 +90,7 @@ final class ChallengeRun {
                 throw new ClusterException(say("The test is running. Wait for its result."));
             }
         });
-        settle(audience);
-        goOn();
+        awaitStart(audience, keepsSending);
         chosen = settings.values(observer.now());
         long changes =
                 chosen.entrySet().stream()
@@ -98,6 +98,15 @@ final class ChallengeRun {
                         .count();
         observer.name(Challenge.CHANGES, Value.of(changes));
         audience.onTest(chosen);
+    }
+
+    private void awaitStart(Audience audience, boolean keepsSending) throws InterruptedException {
+        if (keepsSending) {
+            runner.execute(new Action.Settle(false), true);
+        } else {
+            settle(audience);
+            goOn();
+        }
     }
 
     /// `shop: acks, keys; orders: partitions`

@@ -12,6 +12,7 @@ import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Binding;
 import dev.vitrine.lesson.Expectation;
 import dev.vitrine.lesson.Lesson.TopicPlan;
+import dev.vitrine.lesson.Puzzle;
 import dev.vitrine.lesson.SettingChange;
 import dev.vitrine.lesson.expression.EvaluationInput;
 import dev.vitrine.lesson.expression.Expression;
@@ -95,6 +96,9 @@ final class ClusterObserver implements AutoCloseable {
     /// Null unless the lesson is a test of an exercise.
     private @Nullable TestedProgram program;
 
+    /// Null unless the lesson has a puzzle.
+    private @Nullable GoalWatch goal;
+
     /// @param feed is closed together with this observer
     ClusterObserver(SnapshotFeed feed, Cluster cluster, Workload workload) {
         this(feed, cluster, workload, null);
@@ -118,6 +122,12 @@ final class ClusterObserver implements AutoCloseable {
     /// @param audience may have a user who can resume time
     void setAudience(Audience audience) {
         this.audience = audience;
+    }
+
+    /// From now on [#facts] looks at the goal, and knows [Puzzle#REACHED].
+    GoalWatch watch(Puzzle.Goal wanted) {
+        goal = new GoalWatch(wanted);
+        return goal;
     }
 
     void startMeasuring() {
@@ -427,6 +437,10 @@ final class ClusterObserver implements AutoCloseable {
     }
 
     private ExpressionEvaluator facts(Snapshot now) {
+        if (goal != null) {
+            goal.look(cluster.clock().nowMs(), names -> new ExpressionEvaluator(input(now, names)));
+            named.put(Puzzle.REACHED, Value.of(goal.isReached()));
+        }
         return onRight == null
                 ? new ExpressionEvaluator(input(now, named))
                 : new ExpressionEvaluator(input(now, named), onRight.input(onRight.now(), named));

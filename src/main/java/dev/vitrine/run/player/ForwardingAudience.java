@@ -176,4 +176,9 @@ public abstract class ForwardingAudience implements Audience {
     public void onFindings(List<String> lines) {
         next().onFindings(lines);
     }
+
+    @Override
+    public boolean isSolving(GoalWatch goal) {
+        return next().isSolving(goal);
+    }
 }

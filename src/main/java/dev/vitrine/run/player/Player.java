@@ -21,6 +21,7 @@ import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.LessonCluster;
 import dev.vitrine.lesson.Measure;
 import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.Puzzle;
 import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.SideBySide;
@@ -48,6 +49,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -63,6 +65,9 @@ import java.util.function.UnaryOperator;
 public final class Player implements AutoCloseable {
     /// How long the first step waits for the consumers. In some lessons they cannot join.
     private static final long JOINING_MS_MAX = 3_000;
+
+    /// How often the goal of a puzzle is checked while the student moves.
+    private static final long MOVES_POLL_MS = 100;
 
     private final Lesson lesson;
     private final LiveRun run;
@@ -266,7 +271,11 @@ public final class Player implements AutoCloseable {
             audience.onReady();
             if (challenge != null) {
                 stepEnd = null;
-                challenge.prepare(audience);
+                challenge.prepare(audience, lesson.puzzle() != null);
+            }
+            Puzzle puzzle = lesson.puzzle();
+            if (puzzle != null) {
+                awaitMoves(observer.watch(puzzle.goal()), audience);
             }
             int number = 0;
             for (Chapter chapter : lesson.chapters()) {
@@ -320,6 +329,15 @@ public final class Player implements AutoCloseable {
             observer.await(_ -> observer.facts().holds(fact.condition().expression()), withinMs);
         }
         return observer.now();
+    }
+
+    private void awaitMoves(GoalWatch goal, Audience audience) throws InterruptedException {
+        var _ = observer.await(Player::haveJoined, JOINING_MS_MAX);
+        var _ = observer.facts();
+        while (audience.isSolving(goal)) {
+            observer.awaitStudent(new CompletableFuture<>(), MOVES_POLL_MS);
+            var _ = observer.facts();
+        }
     }
 
     private void addNotReached() {
@@ -529,7 +547,9 @@ public final class Player implements AutoCloseable {
         try {
             stepActions.run(step, audience);
             failure = awaitAll(step.waits(), preview, audience);
-            ChallengeRun tested = step.expectations().isEmpty() ? null : challenge;
+            // The moves of a puzzle may leave a cluster that never settles.
+            ChallengeRun tested =
+                    step.expectations().isEmpty() || lesson.puzzle() != null ? null : challenge;
             if (tested != null && failure.isEmpty()) {
                 tested.settle(audience);
             }

@@ -6,11 +6,9 @@ import dev.vitrine.engine.event.StoredName;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Challenge;
 import dev.vitrine.lesson.Diagnosis;
-import dev.vitrine.lesson.Guidance;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Chapter;
 import dev.vitrine.lesson.Lesson.Step;
-import dev.vitrine.lesson.ViewDirective;
 import dev.vitrine.lesson.challenge.ChallengeSettings;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.run.player.Audience;
@@ -63,24 +61,13 @@ public final class CardRecorder implements Audience {
         }
         int steps =
                 named.isEmpty()
-                        ? (lesson.isChallenge() ? 1 : first.size())
+                        ? (lesson.isChallenge() || lesson.isPuzzle() ? 1 : first.size())
                         : lesson.stepNumbers().indexOf(named) + 1;
         return lesson.upTo(steps);
     }
 
     private static Lesson plain(Lesson lesson, List<Step> steps) {
-        Step nothing =
-                new Step(
-                        "",
-                        ViewDirective.UNCHANGED,
-                        List.of(),
-                        null,
-                        List.of(),
-                        List.of(),
-                        List.of(),
-                        "",
-                        "",
-                        Guidance.NONE);
+        Step nothing = Step.of("", List.of());
         Chapter chapter =
                 new Chapter(lesson.title(), List.of(), steps.isEmpty() ? List.of(nothing) : steps);
         return new Lesson(

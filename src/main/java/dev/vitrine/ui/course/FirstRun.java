@@ -53,8 +53,11 @@ public record FirstRun(
             lessons.list();
         }
         layout.shownProperty()
-                .subscribe(
-                        isShown -> preferences.layout(isShown ? Layout.LESSONS : Layout.EXPLORE));
+                .subscribe(isShown ->
+                        preferences.layout(
+                                isShown || lessons.puzzle().isShown()
+                                        ? Layout.LESSONS
+                                        : Layout.EXPLORE));
     }
 
     /// Opens the first screen, unless the user wants to explore. A user who comes back, or opens a

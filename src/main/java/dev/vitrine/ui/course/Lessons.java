@@ -5,6 +5,7 @@ import static dev.vitrine.support.text.Texts.say;
 import dev.vitrine.lesson.Diagnosis;
 import dev.vitrine.lesson.GlossaryTerm;
 import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.PuzzleLessons;
 import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.lesson.file.Course;
 import dev.vitrine.lesson.file.CourseQuestion;
@@ -30,6 +31,7 @@ import dev.vitrine.ui.model.Futures;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Phase;
 import dev.vitrine.ui.model.LessonModel.Welcome;
+import dev.vitrine.ui.model.PuzzleModel;
 import dev.vitrine.ui.model.StartingPoint;
 import dev.vitrine.ui.model.TrialModel;
 import dev.vitrine.ui.theme.LiveText;
@@ -117,6 +119,7 @@ public final class Lessons {
                     }
                 });
         model.phaseProperty().subscribe(this::keepProgress);
+        model.puzzle().stateProperty().subscribe((_, _) -> keepProgress());
         model.answerProperty()
                 .subscribe(answer -> {
                     if (answer != null) {
@@ -438,7 +441,7 @@ public final class Lessons {
 
     private void keepProgress() {
         int chapter = model.chapterProperty().get();
-        boolean done = model.phaseProperty().get() == Phase.FINISHED;
+        boolean done = model.phaseProperty().get() == Phase.FINISHED || model.puzzle().isWon();
         Path file = playing;
         if (file == null || (chapter == 0 && !done)) {
             return;
@@ -448,7 +451,7 @@ public final class Lessons {
                 work().progress(name(file))
                         .and(new Progress(chapter, model.chapters().size(), done));
         work().progress(name(file), now);
-        if (done && model.challenge().hasVerdict()) {
+        if (done && model.challenge().hasVerdict() && played != null && played.isChallenge()) {
             Map<String, String> settings = model.challenge().valuesProperty().get();
             work().solution(new AnswerSheet.Solution(Catalogue.idOf(file), settings));
         }
@@ -727,6 +730,23 @@ public final class Lessons {
         }
     }
 
+    /// Starts the challenge that follows a puzzle which the student has won.
+    public void prevent() {
+        Lesson puzzle = model.puzzle().lessonProperty().get();
+        if (puzzle != null && model.puzzle().isWon()) {
+            started.run();
+            sessions.playChallenge(
+                    new PuzzleLessons(puzzle)
+                            .prevention(model.puzzle().stateProperty().get().solution()),
+                    Map.of());
+        }
+    }
+
+    /// What the bar of a puzzle shows.
+    public PuzzleModel puzzle() {
+        return model.puzzle();
+    }
+
     public void startNext() {
         next().ifPresent(id -> goOn(id.file()));
     }
@@ -772,7 +792,7 @@ public final class Lessons {
     ///
     /// @param then runs unless the user keeps the lesson's cluster
     public void exploreFreely(Runnable then) {
-        if (model.phaseProperty().get() == Phase.IDLE) {
+        if (model.phaseProperty().get() == Phase.IDLE && !model.puzzle().isShown()) {
             then.run();
         } else {
             sessions.askBeforeEnd(() -> {

@@ -8,6 +8,7 @@ import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Topology;
 import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.PuzzleLessons;
 import dev.vitrine.lesson.SideBySide;
 import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.model.projection.refusal.Refusal;
@@ -19,6 +20,7 @@ import dev.vitrine.run.WatchedRun;
 import dev.vitrine.run.action.ActionLog;
 import dev.vitrine.run.player.Audience;
 import dev.vitrine.run.player.StepSkip;
+import dev.vitrine.run.player.replay.PuzzleAttempt;
 import dev.vitrine.run.saved.ClusterPlan;
 import dev.vitrine.run.saved.KeptCluster;
 import dev.vitrine.ui.common.Commands;
@@ -312,6 +314,10 @@ public final class Sessions {
     ///   replayed without questions
     /// @param step its number in the chapter, from 1
     void play(Lesson lesson, int chapter, int step) {
+        if (lesson.isPuzzle()) {
+            playPuzzle(lesson);
+            return;
+        }
         if (lesson.isChallenge()) {
             playChallenge(lesson, Map.of());
             return;
@@ -327,6 +333,39 @@ public final class Sessions {
                         chapter == 1 && step == 1
                                 ? begun
                                 : shortcut(started, begun, chapter, step));
+    }
+
+    /// A puzzle is free play with rules and a goal. It cannot be forked, and is not kept.
+    private void playPuzzle(Lesson lesson) {
+        lessonModel.leave();
+        bar.breadcrumbOfLesson(lesson.title());
+        ClusterSetup ports = choice.setup();
+        replace(
+                hub ->
+                        Session.open(
+                                new PuzzleLessons(lesson).unsolved(),
+                                timingsOf(lesson),
+                                ports,
+                                hub,
+                                new EventHub()),
+                null,
+                null,
+                started ->
+                        started.play(
+                                PuzzleAttempt.on(
+                                        started.player().orElseThrow(),
+                                        state ->
+                                                Platform.runLater(
+                                                        () -> showAttempt(started, state))),
+                                this::failed));
+        lessonModel.puzzle().begin(lesson);
+        Objects.requireNonNull(lessonLayout).explore();
+    }
+
+    private void showAttempt(Session of, PuzzleAttempt.State state) {
+        if (of == current.session()) {
+            lessonModel.puzzle().stateProperty().set(state);
+        }
     }
 
     /// Plays the first screen.
@@ -541,6 +580,7 @@ public final class Sessions {
             lessonLayout.showOneCluster();
         }
         bar.ports(PortOffer.NONE);
+        lessonModel.puzzle().leave();
         changes = null;
         startingPoint = null;
         if (play != null) {
@@ -576,7 +616,7 @@ public final class Sessions {
 
     /// A lesson explains its own refusals.
     private void refused(Refusal refusal) {
-        if (!isInLesson()) {
+        if (!isInLesson() && !lessonModel.puzzle().isShown()) {
             notifications.warning(Session.sentence(say(refusal.text())));
         }
     }

@@ -5,6 +5,7 @@ import static dev.vitrine.support.text.Texts.say;
 import dev.vitrine.lesson.Challenge;
 import dev.vitrine.lesson.GlossaryTerm;
 import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.Puzzle;
 import dev.vitrine.ui.glossary.GlossaryPanel;
 import dev.vitrine.ui.glossary.KeptFocus;
 import dev.vitrine.ui.glossary.LinkedText;
@@ -28,6 +29,7 @@ import javafx.scene.layout.VBox;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /// The strip below the stage in a challenge: the goal, what the test does and finds, a hint, and
@@ -89,6 +91,16 @@ final class ChallengeStrip extends Strip {
             String about = lesson.chapters().getFirst().title();
             parts.add(glossary.text(about, LessonStyles.HINT, "about-test", linked));
         }
+        if (state == State.PASSED) {
+            remedy(lesson)
+                    .ifPresent(it ->
+                            parts.add(
+                                    glossary.text(
+                                            say("The cost: %s", it.cost()),
+                                            LessonStyles.ONCE_MORE,
+                                            "remedy-cost",
+                                            linked)));
+        }
         if (state == State.PASSED && !lesson.learnt().isEmpty()) {
             parts.add(new LearntList(lesson.learnt()));
         } else {
@@ -119,8 +131,18 @@ final class ChallengeStrip extends Strip {
             case STARTING, CHANGING, TESTING -> lesson.summary();
             case FAILED, BROKEN -> say("The cluster does not pass the test yet. Change a setting.");
             case PASSED ->
-                    now.success().isEmpty() ? say("The cluster passes the test.") : now.success();
+                    remedy(lesson)
+                            .map(Puzzle.Remedy::explanation)
+                            .orElse(
+                                    now.success().isEmpty()
+                                            ? say("The cluster passes the test.")
+                                            : now.success());
         };
+    }
+
+    private Optional<Puzzle.Remedy> remedy(Lesson lesson) {
+        return Optional.ofNullable(lesson.puzzle())
+                .flatMap(it -> it.prevention().remedyOf(challenge.valuesProperty().get()));
     }
 
     private Node row(Result result) {

@@ -135,6 +135,7 @@ public final class LessonModel {
     private final TrialModel trial = new TrialModel(phase, references);
     private final CodeModel code = new CodeModel(phase, trial);
     private final ChallengeModel challenge = new ChallengeModel();
+    private final PuzzleModel puzzle = new PuzzleModel();
     private final BooleanProperty halfSpeed = new SimpleBooleanProperty(this, "halfSpeed");
     private final BooleanProperty lecture = new SimpleBooleanProperty(this, "lecture");
     private final ObjectProperty<@Nullable Lesson> lesson =
@@ -413,6 +414,11 @@ public final class LessonModel {
         begin("", List.of());
         challenge.leave();
         phase.set(Phase.IDLE);
+    }
+
+    /// A puzzle has the window of free play, so the phase is [Phase#IDLE].
+    public PuzzleModel puzzle() {
+        return puzzle;
     }
 
     /// What only a challenge shows.

@@ -34,6 +34,7 @@ public final class SettingText {
         return switch (setting.setting()) {
             case ChangeableSetting.KEYS -> say("keys");
             case ChangeableSetting.COMMIT -> say("commits");
+            case ChangeableSetting.SKIPS_FAILURES -> say("skips a record that fails");
             case ChangeableSetting.PARTITIONS -> say("number of partitions");
             case ChangeableSetting.CONSUMERS -> say("number of consumers");
             case ChangeableSetting.REPLICAS -> say("brokers with a copy");

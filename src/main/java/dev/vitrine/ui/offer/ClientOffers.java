@@ -78,7 +78,10 @@ record ClientOffers(Offers offers, ClientView client) {
                                     List.of(),
                                     say("The client runs as before."))));
         }
-        all.add(Offer.of("change", say("Settings…"), Page.CLIENT_SETTINGS));
+        String forbidden = offers.refusal(Stream.ofNullable(start).toList());
+        all.add(
+                Offer.of("change", say("Settings…"), Page.CLIENT_SETTINGS)
+                        .unless(!forbidden.isEmpty(), forbidden));
         return all;
     }
 

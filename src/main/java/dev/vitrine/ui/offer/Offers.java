@@ -99,12 +99,19 @@ public record Offers(Snapshot now, @Nullable LiveRun run) {
         }
         boolean isRequest =
                 offer.actions().stream().anyMatch(Action.Administrative.class::isInstance);
-        return offer.unless(
+        String forbidden = refusal(offer.actions());
+        return offer.unless(!forbidden.isEmpty(), forbidden)
+                .unless(
                         isRequest && now.traffic().paused(),
                         say("Time is paused. Resume it first."))
                 .unless(
                         isRequest && !now.controller().isKnown(),
                         say("The cluster has no active controller now."));
+    }
+
+    /// Why a puzzle or a challenge does not allow these actions; empty if nothing forbids them.
+    String refusal(List<Action> actions) {
+        return run == null ? "" : run.executor().refusal(actions);
     }
 
     /// The first offer that has one of these ids, also among the choices.

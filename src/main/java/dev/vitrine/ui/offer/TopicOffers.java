@@ -45,6 +45,10 @@ record TopicOffers(Offers offers, TopicView topic) {
                         IntStream.rangeClosed(1, brokers().size())
                                 .mapToObj(this::replicas)
                                 .toList()),
+                Offer.of(
+                        "needs",
+                        say("Replicas that must be in sync"),
+                        IntStream.rangeClosed(1, brokers().size()).mapToObj(this::needs).toList()),
                 retention(),
                 compaction(),
                 Offer.of("show-settings", say("Settings…"), Page.SETTINGS),
@@ -117,6 +121,16 @@ record TopicOffers(Offers offers, TopicView topic) {
                         .limit(count)
                         .toList();
         return new Action.Reassign(partition.id(), all.stream().filter(kept::contains).toList());
+    }
+
+    private Offer needs(int count) {
+        Change change = setting(Map.of("min.insync.replicas", Integer.toString(count)));
+        return Offer.of("needs-" + count, Integer.toString(count), change)
+                .noting(
+                        say(
+                                "With fewer in-sync replicas, the leader refuses records with"
+                                        + " acks=all."))
+                .unless(change.actions().isEmpty(), say("That is the current value."));
     }
 
     private Offer retention() {

@@ -154,7 +154,7 @@ public final class CurrentSession {
         } else if (on == session) {
             commands.ask(
                     () -> {
-                        request(back, on);
+                        UserRequest.undo(() -> back.accept(on));
                         return step.text();
                     },
                     text -> notifications.info(say("Undone: %s.", text)));

@@ -1,0 +1,71 @@
+package dev.vitrine.lesson;
+
+import dev.vitrine.lesson.expression.ParsedExpression;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// What makes a lesson a puzzle: the student breaks its cluster in a few moves, and then prevents
+/// that. The lesson's summary is the goal in words, and its only chapter is the first solution.
+/// [PuzzleLessons] makes what is played.
+///
+/// @param movesMax a move is one request of the student
+/// @param success what has happened, whichever way the student took
+
+public record Puzzle(
+        Goal goal,
+        int movesMax,
+        List<Rule> forbidden,
+        List<String> hints,
+        List<Solution> solutions,
+        String success,
+        Prevention prevention) {
+    /// The name by which facts know whether the goal has been reached.
+    public static final String REACHED = "reached";
+
+    /// It is reached when `lasting` has been true for a time, and `condition` is true.
+    ///
+    /// @param lets they are taken at the start, and again whenever `lasting` is not true
+    /// @param lasting null if nothing must last
+    public record Goal(
+            List<Binding> lets,
+            @Nullable ParsedExpression lasting,
+            long forMs,
+            ParsedExpression condition) {}
+
+    /// Moves that would make the puzzle trivial.
+    ///
+    /// @param actions their names in a file, or the first words of faults; empty for all
+    /// @param on names of clients, groups and topics, or [ChangeableSetting#ALL_BROKERS]; empty for
+    ///   all
+    public record Rule(List<String> actions, List<String> on, String why) {}
+
+    /// @param step has the words and the actions
+    /// @param pauseMs the time until the next move, or until the goal
+    public record Move(Lesson.Step step, long pauseMs) {}
+
+    /// @param remedy with these values its moves do no harm, by [ChangeableSetting#key]
+    public record Solution(List<Move> moves, Map<String, String> remedy) {}
+
+    /// The challenge after a win.
+    ///
+    /// @param facts they must hold after the student's moves
+    public record Prevention(
+            String task,
+            List<ChangeableSetting> mayChange,
+            List<String> hints,
+            List<Expectation> facts,
+            List<Remedy> remedies) {
+        /// The first remedy whose settings all have these values.
+        public Optional<Remedy> remedyOf(Map<String, String> values) {
+            return remedies.stream()
+                    .filter(each -> values.entrySet().containsAll(each.settings.entrySet()))
+                    .findFirst();
+        }
+    }
+
+    public record Remedy(Map<String, String> settings, String explanation, String cost) {}
+}

@@ -1,0 +1,151 @@
+package dev.vitrine.lesson;
+
+import static dev.vitrine.support.text.Texts.say;
+
+import dev.vitrine.lesson.Lesson.Step;
+/// Turns the moves in a puzzle into lessons that a player can play.
+import dev.vitrine.lesson.expression.Expression;
+import dev.vitrine.lesson.expression.ParsedExpression;
+import dev.vitrine.lesson.expression.Value;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+public record PuzzleLessons(Lesson lesson) {
+    /// Before the first move, groups form and some records are read.
+    private static final long START_MS = 5_000;
+
+    /// A replay shortens the student's longer pauses.
+    private static final long PAUSE_MS_MAX = 15_000;
+
+    /// After the last move, a replay watches this much longer than the win took.
+    private static final long MARGIN_MS = 6_000;
+
+    private static final ParsedExpression NEVER =
+            new ParsedExpression(new Expression.Constant(Value.of(false), Value.Type.TRUTH));
+    private static final ParsedExpression REACHED =
+            new ParsedExpression(new Expression.Named(Puzzle.REACHED, Value.Type.TRUTH));
+
+    public Puzzle puzzle() {
+        return Objects.requireNonNull(lesson.puzzle());
+    }
+
+    /// Only the cluster and its clients: the student makes the moves.
+    public Lesson unsolved() {
+        return lesson.withChapters(List.of());
+    }
+
+    /// The goal, and a step for each move. The only fact is that they reach the goal.
+    public Lesson solved(Puzzle.Solution solution) {
+        List<Step> steps = new ArrayList<>();
+        steps.add(
+                step(Step.of(lesson.watchFor(), List.of()), START_MS, List.of(), lesson.summary()));
+        List<Puzzle.Move> moves = solution.moves();
+        for (Puzzle.Move move : moves.subList(0, moves.size() - 1)) {
+            steps.add(step(move.step(), move.pauseMs(), List.of(), move.step().explanation()));
+        }
+        Step last = moves.getLast().step();
+        Expectation wins =
+                new Expectation(
+                        "1." + (steps.size() + 1) + ".1",
+                        lesson.summary(),
+                        Expectation.When.EVENTUALLY,
+                        REACHED,
+                        Wait.WITHIN_MS);
+        steps.add(
+                step(
+                        last,
+                        0,
+                        List.of(wins),
+                        last.explanation().isEmpty() ? puzzle().success() : last.explanation()));
+        return lesson.withChapters(
+                List.of(new Lesson.Chapter(lesson.title(), List.of(), List.copyOf(steps))));
+    }
+
+    /// A challenge whose test has these moves. What they did to the settings that the student may
+    /// change is there from the start, so that the student can change it.
+    public Lesson prevention(Puzzle.Solution solution) {
+        Puzzle.Prevention prevention = puzzle().prevention();
+        MovedSettings settings = new MovedSettings(lesson.topology(), prevention.mayChange());
+        List<Step> steps = new ArrayList<>();
+        steps.add(
+                step(
+                        Step.of(
+                                say("The cluster runs with your settings. Your moves come next."),
+                                List.of()),
+                        START_MS,
+                        List.of(),
+                        ""));
+        for (Puzzle.Move move : solution.moves()) {
+            Step played = settings.take(move.step());
+            steps.add(
+                    steps.size() < solution.moves().size()
+                            ? step(
+                                    played,
+                                    played.actions().isEmpty()
+                                            ? START_MS
+                                            : Math.min(move.pauseMs(), PAUSE_MS_MAX),
+                                    List.of(),
+                                    "")
+                            : step(
+                                    played,
+                                    Math.min(
+                                                    Math.max(
+                                                            move.pauseMs(),
+                                                            puzzle().goal().forMs()),
+                                                    Wait.WITHIN_MS)
+                                            + MARGIN_MS,
+                                    prevention.facts(),
+                                    ""));
+        }
+        String about = say("The test plays your moves again, on a new cluster with your settings.");
+        return lesson.withTopology(settings.topology())
+                .withChapters(List.of(new Lesson.Chapter(about, List.of(), List.copyOf(steps))))
+                .withChallenge(
+                        new Challenge(
+                                settings.mayChange(),
+                                prevention.hints(),
+                                solution.remedy(),
+                                "",
+                                List.of()),
+                        prevention.task());
+    }
+
+    /// Each stored solution, and after it the same moves with their remedy.
+    public List<Lesson> checks() {
+        return puzzle().solutions().stream()
+                .flatMap(each -> Stream.of(solved(each), prevention(each)))
+                .toList();
+    }
+
+    /// The clients of a puzzle never rest, so each picture varies.
+    private static Step step(Step move, long pauseMs, List<Expectation> facts, String explanation) {
+        Guidance own = move.guidance();
+        return new Step(
+                move.narration(),
+                move.directive(),
+                List.of(),
+                null,
+                move.actions(),
+                pauseMs == 0
+                        ? List.of()
+                        : List.of(new Wait(NEVER.toString(), NEVER, pauseMs, true, false)),
+                facts,
+                explanation,
+                "",
+                new Guidance(
+                        "",
+                        null,
+                        false,
+                        true,
+                        List.of(),
+                        "",
+                        "",
+                        "",
+                        own.values(),
+                        own.references(),
+                        Trial.NONE));
+    }
+}

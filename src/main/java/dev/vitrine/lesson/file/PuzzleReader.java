@@ -1,0 +1,128 @@
+package dev.vitrine.lesson.file;
+
+import dev.vitrine.lesson.Action;
+import dev.vitrine.lesson.ChangeableSetting;
+import dev.vitrine.lesson.Expectation;
+import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.Puzzle;
+import dev.vitrine.lesson.expression.SymbolTable;
+import dev.vitrine.lesson.expression.Value;
+/// Reads what a puzzle has in place of chapters.
+import dev.vitrine.model.fault.FaultVerb;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+record PuzzleReader(
+        String source,
+        SymbolTable symbols,
+        ActionReader actions,
+        Consumer<String> warnings,
+        ChallengeReader settings) {
+    Puzzle read(SchemaFields fields) {
+        int movesMax = fields.integer("moves");
+        List<Puzzle.Rule> rules = fields.parts("forbid", this::rule);
+        Puzzle.Prevention prevention = prevention(fields.part("prevent"));
+        return new Puzzle(
+                goal(fields.part("goal")),
+                movesMax,
+                rules,
+                fields.texts("hints"),
+                fields.parts("solutions", each -> solution(each, movesMax, rules)),
+                fields.text("success"),
+                prevention);
+    }
+
+    /// Each part is played on its own, so none can use the names of another.
+    private StepReader reader(SymbolTable own) {
+        return new StepReader(source, own, actions.with(own), warnings);
+    }
+
+    private Puzzle.Goal goal(SchemaFields fields) {
+        StepReader reader = reader(symbols.copy());
+        return new Puzzle.Goal(
+                fields.has("let") ? reader.lets(fields) : List.of(),
+                fields.has("while") ? reader.condition(fields, "while") : null,
+                fields.integer("forMs"),
+                reader.condition(fields, "when"));
+    }
+
+    private Puzzle.Rule rule(SchemaFields fields) {
+        if (!fields.has("actions") && !fields.has("on")) {
+            throw fields.wrong("this would forbid all moves: add \"actions\" or \"on\"");
+        }
+        for (String name : fields.texts("actions")) {
+            if (!ActionSchema.ACTION.has(name) && FaultVerb.of(name) == null) {
+                throw fields.wrong("actions", "there is no action or fault \"" + name + "\"");
+            }
+        }
+        List<String> things =
+                Stream.of(
+                                symbols.producers(),
+                                symbols.consumers(),
+                                symbols.groups(),
+                                symbols.partitions().keySet(),
+                                List.of(ChangeableSetting.ALL_BROKERS))
+                        .flatMap(Collection::stream)
+                        .toList();
+        fields.texts("on")
+                .forEach(name ->
+                        fields.checkExists(
+                                fields.required("on").at(),
+                                "client, group or topic",
+                                name,
+                                things));
+        return new Puzzle.Rule(fields.texts("actions"), fields.texts("on"), fields.text("why"));
+    }
+
+    private Puzzle.Solution solution(SchemaFields fields, int movesMax, List<Puzzle.Rule> rules) {
+        StepReader reader = reader(symbols.copy());
+        List<Puzzle.Move> moves = fields.parts("moves", each -> move(each, reader, rules));
+        if (moves.size() > movesMax) {
+            throw fields.wrong(
+                    "moves",
+                    "this solution has "
+                            + moves.size()
+                            + " moves, and the puzzle allows "
+                            + movesMax);
+        }
+        return new Puzzle.Solution(moves, settings.values(fields, "remedy"));
+    }
+
+    private static Puzzle.Move move(
+            SchemaFields fields, StepReader reader, List<Puzzle.Rule> rules) {
+        Lesson.Step step = reader.step(fields.as(LessonSchema.STEP), "");
+        for (Action action : step.actions()) {
+            if (action instanceof Action.Time || ForbiddenMoves.why(rules, action).isPresent()) {
+                throw fields.wrong(
+                        "act", "\"" + action.text() + "\" is no move that this puzzle allows");
+            }
+        }
+        return new Puzzle.Move(step, fields.integer("pauseMs"));
+    }
+
+    private Puzzle.Prevention prevention(SchemaFields fields) {
+        SymbolTable own = symbols.copy();
+        own.lets().put(Puzzle.REACHED, Value.Type.TRUTH);
+        List<Expectation> facts = reader(own).expectations(fields, "expect", "2.1");
+        if (facts.isEmpty()
+                || facts.stream().anyMatch(each -> each.when() != Expectation.When.NOW)) {
+            throw fields.wrong(
+                    "expect", "\"expect\" needs at least one fact, and each must use \"now\"");
+        }
+        return new Puzzle.Prevention(
+                fields.text("task"),
+                fields.parts("mayChange", settings::setting),
+                fields.texts("hints"),
+                facts,
+                fields.parts(
+                        "remedies",
+                        each ->
+                                new Puzzle.Remedy(
+                                        settings.values(each, "with"),
+                                        each.text("explain"),
+                                        each.text("cost"))));
+    }
+}

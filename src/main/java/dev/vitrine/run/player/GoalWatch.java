@@ -1,0 +1,56 @@
+package dev.vitrine.run.player;
+
+import dev.vitrine.lesson.Puzzle;
+import dev.vitrine.lesson.expression.ExpressionEvaluator;
+import dev.vitrine.lesson.expression.ParsedExpression;
+import dev.vitrine.lesson.expression.Value;
+
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/// Decides whether the goal of a puzzle has been reached. Then it stays so. Only the player's
+/// thread may use it.
+
+public final class GoalWatch {
+    /// The time between two looks, in the cluster's time. A look may read the logs.
+    private static final long LOOK_MS = 250;
+
+    private final Puzzle.Goal goal;
+    private final Map<String, Value> names = new TreeMap<>();
+    private boolean hasNames;
+    private long sinceMs;
+    private long lookedAtMs;
+    private boolean isReached;
+
+    GoalWatch(Puzzle.Goal goal) {
+        this.goal = goal;
+    }
+
+    /// @param withNames computes expressions from the present state
+    void look(long nowMs, Function<Map<String, Value>, ExpressionEvaluator> withNames) {
+        if (isReached || (hasNames && nowMs - lookedAtMs < LOOK_MS)) {
+            return;
+        }
+        lookedAtMs = nowMs;
+        ExpressionEvaluator now = withNames.apply(names);
+        ParsedExpression lasting = goal.lasting();
+        if (hasNames && (lasting == null || now.holds(lasting.expression()))) {
+            isReached = lastedMs() >= goal.forMs() && now.holds(goal.condition().expression());
+        } else {
+            goal.lets()
+                    .forEach(each -> names.put(each.name(), now.value(each.value().expression())));
+            hasNames = !names.containsValue(Value.UNKNOWN);
+            sinceMs = nowMs;
+        }
+    }
+
+    public boolean isReached() {
+        return isReached;
+    }
+
+    /// For how long the lasting part of the goal has been true.
+    public long lastedMs() {
+        return lookedAtMs - sinceMs;
+    }
+}
