@@ -130,7 +130,7 @@ final class Serve implements Callable<Integer> {
             }
             cluster.awaitReady(READY_MAX);
             out.println("READY bootstrap=" + cluster.bootstrap());
-            ServedEvents seen = new ServedEvents(events, this::warn);
+            ServedEvents seen = new ServedEvents(events, run.latest(), this::warn);
             Thread.ofVirtual()
                     .name("actions")
                     .start(() -> readActions(run.executor(), cluster.clock(), seen, out));

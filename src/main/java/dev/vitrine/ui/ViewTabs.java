@@ -137,6 +137,10 @@ final class ViewTabs {
         return logs;
     }
 
+    WhyView why() {
+        return why;
+    }
+
     void openChecks() {
         open(checks.id());
     }

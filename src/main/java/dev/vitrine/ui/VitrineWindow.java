@@ -366,6 +366,7 @@ public final class VitrineWindow implements AutoCloseable {
         panels.sides().onChange(sides::choose);
         panels.sides().onOneCluster(sides::keepLeft);
         tabs.logs().setActions(records);
+        tabs.why().setOnRecord(records::show);
         tabs.drawer().setOnAction(stageMenu::press);
         tabs.drawer().setOnMoment(line -> incidents.goTo(line.atMs(), line.about()));
         layout.onOpen(challenges::refresh);

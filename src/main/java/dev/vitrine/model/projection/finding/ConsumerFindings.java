@@ -143,6 +143,7 @@ record ConsumerFindings(Snapshot now, Waits waits, ClientActivity client) {
                 || client.isInApp()
                 || !isSeenWhole()
                 || filled.stream().anyMatch(each -> each.origin() != FetchPosition.Origin.COMMIT)
+                || !client.readings().keySet().containsAll(assigned())
                 || !readings().stream().allMatch(this::isAtEnd)) {
             return Optional.empty();
         }
@@ -161,9 +162,9 @@ record ConsumerFindings(Snapshot now, Waits waits, ClientActivity client) {
                                 .decidedBy(
                                         spelled("group.id"),
                                         Message.of(
-                                                "A group continues at its commit. To read again,"
-                                                        + " take a new group.id or reset the"
-                                                        + " offsets.")));
+                                                "To read again, reset the offsets, or take a new"
+                                                        + " group.id with"
+                                                        + " auto.offset.reset=earliest.")));
     }
 
     private boolean isAtEnd(FetchPosition reading) {
@@ -333,6 +334,7 @@ record ConsumerFindings(Snapshot now, Waits waits, ClientActivity client) {
                                             lag.committed(),
                                             (now.atMs() - fromMs) / 1_000),
                                     List.of(reading))
+                            .pointingAt(new Finding.RecordAt(lag.id(), log.node(), lag.committed()))
                             .decidedBy(
                                     "",
                                     Message.of(

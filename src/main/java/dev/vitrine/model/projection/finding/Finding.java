@@ -1,8 +1,11 @@
 package dev.vitrine.model.projection.finding;
 
+import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.model.projection.wait.Wait;
 import dev.vitrine.support.text.Message;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.stream.Stream;
@@ -15,6 +18,7 @@ import java.util.stream.Stream;
 ///   settings of a client, so this never claims a value for them
 /// @param setting the setting or call that decides it; empty for none
 /// @param sinceMs when it began to hold; 0 if that is not known
+/// @param record the one that is worth a look; null for none
 public record Finding(
         Kind kind,
         List<Subject> subjects,
@@ -22,7 +26,11 @@ public record Finding(
         Message advice,
         String setting,
         long sinceMs,
-        List<Wait> causes) {
+        List<Wait> causes,
+        @Nullable RecordAt record) {
+    /// A place in the log of a node. A snapshot does not have the content.
+    public record RecordAt(TopicPartition id, int node, long offset) {}
+
     public enum Level {
         /// A healthy cluster with healthy programs has none.
         PROBLEM,
@@ -113,15 +121,20 @@ public record Finding(
 
     static Finding of(Kind kind, long sinceMs, Message evidence, Subject... subjects) {
         return new Finding(
-                kind, List.of(subjects), evidence, Message.EMPTY, "", sinceMs, List.of());
+                kind, List.of(subjects), evidence, Message.EMPTY, "", sinceMs, List.of(), null);
     }
 
     Finding decidedBy(String name, Message how) {
-        return new Finding(kind, subjects, evidence, how, name, sinceMs, causes);
+        return new Finding(kind, subjects, evidence, how, name, sinceMs, causes, record);
     }
 
     Finding because(List<? extends Wait> why) {
-        return new Finding(kind, subjects, evidence, advice, setting, sinceMs, List.copyOf(why));
+        return new Finding(
+                kind, subjects, evidence, advice, setting, sinceMs, List.copyOf(why), record);
+    }
+
+    Finding pointingAt(RecordAt place) {
+        return new Finding(kind, subjects, evidence, advice, setting, sinceMs, causes, place);
     }
 
     Finding alsoAbout(Stream<? extends Subject> others) {
@@ -132,7 +145,8 @@ public record Finding(
                 advice,
                 setting,
                 sinceMs,
-                causes);
+                causes,
+                record);
     }
 
     public Subject about() {

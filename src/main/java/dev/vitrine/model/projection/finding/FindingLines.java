@@ -11,6 +11,8 @@ import dev.vitrine.model.projection.wait.Wait;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -68,12 +70,22 @@ public final class FindingLines {
 
     /// The findings about some things, and then the accounts of the clients among them. An answer
     /// is never empty.
-    public static List<String> why(Snapshot now, List<Subject> subjects) {
+    ///
+    /// @param contents describes a record that a finding points at; empty if it cannot be read
+    public static List<String> why(
+            Snapshot now,
+            List<Subject> subjects,
+            Function<Finding.RecordAt, Optional<String>> contents) {
         Findings findings = Findings.of(now);
         List<Finding> found =
                 subjects.stream().flatMap(each -> findings.about(each).stream()).toList();
         List<String> lines =
                 new ArrayList<>(found.stream().map(FindingLines::of).distinct().toList());
+        found.stream()
+                .flatMap(each -> Stream.ofNullable(each.record()))
+                .distinct()
+                .flatMap(place -> contents.apply(place).map(text -> of(place, text)).stream())
+                .forEach(lines::add);
         subjects.stream()
                 .flatMap(each ->
                         each instanceof Subject.OfClient(String name)
@@ -94,12 +106,16 @@ public final class FindingLines {
             lines.add(
                     clients.isEmpty()
                             ? "note: No client has connected."
-                            : printable("note: \"why NAME\" tells what a client did: " + clients));
+                            : printable("note: \"why NAME\" shows what a client did: " + clients));
             lines.add(
                     "note: A broker cannot see exceptions in a program, records that were never"
                             + " sent, or what a program does with a record.");
         }
         return lines;
+    }
+
+    private static String of(Finding.RecordAt place, String content) {
+        return printable("record: " + place.id() + " at offset " + place.offset() + ": " + content);
     }
 
     private static String printable(String text) {

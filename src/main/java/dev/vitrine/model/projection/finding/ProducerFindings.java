@@ -115,8 +115,9 @@ record ProducerFindings(Snapshot now) {
                                 "",
                                 Message.of(
                                         client.settings().containsKey("transactional.id")
-                                                ? "An abort drops the records that a producer has"
-                                                        + " not sent yet."
+                                                ? "An abort drops the records that are not sent"
+                                                      + " yet. So do a refusal, delivery.timeout.ms"
+                                                      + " and closing the producer."
                                                 : "A producer does that after a refusal, after"
                                                         + " delivery.timeout.ms, or when it is"
                                                         + " closed.")));
@@ -147,7 +148,13 @@ record ProducerFindings(Snapshot now) {
                                 new Subject.OfClient(client))
                         .alsoAbout(all.stream().map(each -> about(each.id())));
         PartitionView partition = now.partition(last.id());
-        if (partition != null && partition.past().hasUncleanLeader()) {
+        if (partition != null && partition.replicas().size() == 1) {
+            return found.decidedBy(
+                    "--replication-factor",
+                    Message.of(
+                            "The partition has only one replica, so no other broker had a copy."));
+        }
+        if (last.hadUncleanLeader()) {
             return found.decidedBy(
                     "unclean.leader.election.enable",
                     Message.of("An unclean election chose a leader that did not have them."));
@@ -177,17 +184,16 @@ record ProducerFindings(Snapshot now) {
                                 "%s still writes to broker %s, which is cut off and no longer leads"
                                         + " %s.",
                                 client.name(), node, partition.id());
-                return Stream.of(
+                Finding found =
                         Finding.of(
-                                        Kind.WRITES_TO_FORMER_LEADER,
-                                        faults.getLast().sinceMs(),
-                                        text,
-                                        new Subject.OfClient(client.name()),
-                                        new Subject.OfNode(node),
-                                        about(partition.id()))
-                                .decidedBy(
-                                        "acks",
-                                        acksOf(client).equals("1") ? acksOne() : Message.EMPTY));
+                                Kind.WRITES_TO_FORMER_LEADER,
+                                faults.getLast().sinceMs(),
+                                text,
+                                new Subject.OfClient(client.name()),
+                                new Subject.OfNode(node),
+                                about(partition.id()));
+                return Stream.of(
+                        acksOf(client).equals("1") ? found.decidedBy("acks", acksOne()) : found);
             }
         }
         return Stream.empty();
@@ -219,9 +225,14 @@ record ProducerFindings(Snapshot now) {
             return found.decidedBy(
                     "--partitions",
                     Message.of(
-                            "The topic grew from %s to %s partitions, and a key's partition depends"
-                                    + " on that number.",
-                            first.partitions(), second.partitions()));
+                            isOneClient
+                                    ? "The topic grew from %s to %s partitions, and a key's"
+                                            + " partition depends on that number."
+                                    : "The topic grew from %s to %s partitions, which moves keys."
+                                            + " The two programs may also choose partitions"
+                                            + " differently.",
+                            first.partitions(),
+                            second.partitions()));
         }
         return found.decidedBy(
                 "partitioner",

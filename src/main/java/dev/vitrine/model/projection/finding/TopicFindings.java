@@ -43,6 +43,10 @@ record TopicFindings(Snapshot now, TopicView topic) {
         }
         PartitionView added = topic.partitions().getLast();
         long addedAtMs = added.age().createdAtMs();
+        if (topic.partitions().stream()
+                .noneMatch(each -> each.age().lastAppendAtMs() > addedAtMs)) {
+            return Optional.empty();
+        }
         return now.clients().stream()
                 .filter(each -> each.isHere() && each.writes().contains(topic.name()))
                 .flatMap(each -> Stream.ofNullable(now.usage().clients().get(each.name())))

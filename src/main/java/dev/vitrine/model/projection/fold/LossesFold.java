@@ -46,13 +46,20 @@ final class LossesFold implements Copyable {
         }
     }
 
-    void truncated(Event.LogTruncated event) {
+    void truncated(Event.LogTruncated event, boolean hasUncleanLeader) {
         TopicPartition id = new TopicPartition(event.topic(), event.partition());
         Deque<Run> runs = acknowledged.getOrDefault(new Log(event.node(), id), new ArrayDeque<>());
         for (Run run : List.copyOf(runs)) {
             long from = Math.max(run.from(), event.toOffset());
             if (from < run.to()) {
-                lost(new Loss(run.client(), id, run.to() - from, run.acks(), event.atMs()));
+                lost(
+                        new Loss(
+                                run.client(),
+                                id,
+                                run.to() - from,
+                                run.acks(),
+                                hasUncleanLeader,
+                                event.atMs()));
                 runs.remove(run);
                 if (run.from() < from) {
                     runs.add(new Run(run.client(), run.acks(), run.from(), from));
@@ -71,6 +78,7 @@ final class LossesFold implements Copyable {
                                 more.id(),
                                 before.records() + more.records(),
                                 more.acks(),
+                                more.hadUncleanLeader(),
                                 more.atMs()));
     }
 
@@ -85,6 +93,7 @@ final class LossesFold implements Copyable {
                                         loss.id(),
                                         loss.records() - event.count(),
                                         loss.acks(),
+                                        loss.hadUncleanLeader(),
                                         loss.atMs()));
     }
 

@@ -63,7 +63,8 @@ public final class UsageFold implements Copyable {
                             .ifPresent(member ->
                                     with(member.clientId(), ClientActivityFold::leftGroup));
             case Event.ReplicaOpened e -> losses.opened(e);
-            case Event.LogTruncated e -> losses.truncated(e);
+            case Event.LogTruncated e ->
+                    losses.truncated(e, hasUncleanLeader(e.topic(), e.partition()));
             case Event.RecordsLost e ->
                     with(
                             e.client(),
@@ -74,6 +75,7 @@ public final class UsageFold implements Copyable {
                                                     new TopicPartition(e.topic(), e.partition()),
                                                     e.lastOffset() - e.baseOffset() + 1,
                                                     client.acks(),
+                                                    hasUncleanLeader(e.topic(), e.partition()),
                                                     e.atMs())));
             case Event.RecordsRestored e -> losses.restored(e);
             case Event.TopicDeleted e
@@ -85,6 +87,11 @@ public final class UsageFold implements Copyable {
             }
             default -> {}
         }
+    }
+
+    private boolean hasUncleanLeader(String topic, int number) {
+        Snapshot.PartitionView partition = topics.partition(new TopicPartition(topic, number));
+        return partition != null && partition.past().hasUncleanLeader();
     }
 
     private void with(String name, Consumer<ClientActivityFold> action) {

@@ -244,7 +244,7 @@ record PartitionNews(List<ClusterChange> all, ClusterChange change, TopicPartiti
         };
     }
 
-    /// A new controller begins each session anew, so a broker may have been silent for much longer.
+    /// A new controller restarts each session, so a broker may have been silent for much longer.
     private long silentMs(@Nullable ClusterChange fencing, long timeoutMs) {
         ClusterChange end = fencing == null ? null : CauseChain.find(all, fencing.cause());
         long ms = end == null ? 0 : change.atMs() - end.atMs();

@@ -63,7 +63,14 @@ public record Usage(
     /// Records that a leader acknowledged, and that the present leader does not have.
     ///
     /// @param acks of the requests
-    public record Loss(String client, TopicPartition id, long records, String acks, long atMs) {}
+    /// @param hadUncleanLeader at the time of the loss
+    public record Loss(
+            String client,
+            TopicPartition id,
+            long records,
+            String acks,
+            boolean hadUncleanLeader,
+            long atMs) {}
 
     /// @param error Kafka's name; empty for a closed connection
     /// @param why names the setting or right, without a full stop

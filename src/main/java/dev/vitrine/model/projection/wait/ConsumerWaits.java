@@ -6,7 +6,6 @@ import dev.vitrine.engine.config.QuotaKey;
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.model.projection.snapshot.ClientActivity;
 import dev.vitrine.model.projection.snapshot.ClientMetadata;
-import dev.vitrine.model.projection.snapshot.ClusterChange.Kind;
 import dev.vitrine.model.projection.snapshot.FetchPosition;
 import dev.vitrine.model.projection.snapshot.NumberedName;
 import dev.vitrine.model.projection.snapshot.RequestApi;
@@ -72,8 +71,7 @@ record ConsumerWaits(
         reasons.addAll(groups.ofRebalance(group));
         if (group.members().isEmpty() && snapshot.usage().assigners(group.name()).isEmpty()) {
             reasons.add(
-                    State.of(
-                            Message.of("it has no members"), about, nodes.last(Kind.GROUP, about)));
+                    State.of(Message.of("it has no members"), about, groups.lastDeparture(about)));
         }
         Map<TopicPartition, String> readers = new HashMap<>();
         for (MemberView member : group.members()) {
@@ -153,8 +151,11 @@ record ConsumerWaits(
                     Message.of(
                             group.isShared()
                                     ? "share group %s has not assigned a partition to %s yet"
-                                    : "group %s has no partition for %s: each partition has only"
-                                            + " one reader",
+                                    : groups.isLeftOutBySubscriptions(group, own.getFirst())
+                                            ? "group %s has no partition for %s: its members"
+                                                    + " subscribed to different topics"
+                                            : "group %s has no partition for %s: each partition has"
+                                                    + " only one reader",
                             group.name(),
                             name);
             reasons.add(State.of(text, about, List.of()));

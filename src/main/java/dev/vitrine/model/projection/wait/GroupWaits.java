@@ -1,6 +1,9 @@
 package dev.vitrine.model.projection.wait;
 
 import dev.vitrine.engine.event.TopicPartition;
+import dev.vitrine.model.projection.cause.CauseChain;
+import dev.vitrine.model.projection.snapshot.ChangeEffect;
+import dev.vitrine.model.projection.snapshot.ClusterChange;
 import dev.vitrine.model.projection.snapshot.ClusterChange.Kind;
 import dev.vitrine.model.projection.snapshot.GroupHistory;
 import dev.vitrine.model.projection.snapshot.GroupHistory.Ownership;
@@ -92,8 +95,60 @@ public record GroupWaits(Snapshot snapshot, NodeWaits nodes, PartitionWaits part
                 State.of(
                         Message.of("group %s is in a rebalance", group.name()),
                         about,
-                        nodes.last(Kind.GROUP, about)));
+                        startOfRebalance(about)));
         return reasons;
+    }
+
+    /// The states that the group went through would only repeat that it is in a rebalance.
+    private List<Wait> startOfRebalance(Subject group) {
+        List<ClusterChange> changes = snapshot.diagnostics().changes();
+        return changes.reversed().stream()
+                .filter(each -> each.kind() == Kind.GROUP && each.about().equals(group))
+                .limit(1)
+                .flatMap(each -> CauseChain.of(changes, each).links().stream())
+                .filter(each ->
+                        each.kind() != Kind.GROUP
+                                || each.effect() instanceof ChangeEffect.GroupTopicChanged)
+                .limit(1)
+                .<Wait>map(Wait.Change::new)
+                .toList();
+    }
+
+    /// The last change of a group's members, if one left or was removed in it.
+    List<Wait> lastDeparture(Subject group) {
+        return snapshot.diagnostics().changes().reversed().stream()
+                .filter(each -> each.kind() == Kind.MEMBER && each.concerns(group))
+                .limit(1)
+                .filter(each -> each.effect() instanceof ChangeEffect.MemberLeft)
+                .<Wait>map(Wait.Change::new)
+                .toList();
+    }
+
+    /// Whether the subscriptions differ, and a partition that a member asked for has no reader that
+    /// wants it.
+    boolean isLeftOutBySubscriptions(GroupView group, MemberView member) {
+        List<String> wanted = subscription(member);
+        return group.members().stream()
+                        .map(this::subscription)
+                        .anyMatch(each -> !each.isEmpty() && !each.equals(wanted))
+                && snapshot.partitions().stream()
+                        .map(PartitionView::id)
+                        .anyMatch(id -> wanted.contains(id.topic()) && !hasReader(group, id));
+    }
+
+    private boolean hasReader(GroupView group, TopicPartition id) {
+        return group.members().stream()
+                .filter(each -> each.assignment().contains(id))
+                .map(this::subscription)
+                .anyMatch(topics -> topics.isEmpty() || topics.contains(id.topic()));
+    }
+
+    /// Empty if it is not known.
+    private List<String> subscription(MemberView member) {
+        return snapshot.usage()
+                .accounts()
+                .subscriptions()
+                .getOrDefault(member.memberId(), List.of());
     }
 
     /// What a rebalance still needs from a member; empty for nothing.

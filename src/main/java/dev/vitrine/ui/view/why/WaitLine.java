@@ -10,8 +10,12 @@ import dev.vitrine.model.projection.snapshot.ClusterChange;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.model.projection.wait.Wait;
+import dev.vitrine.picture.logs.RecordLink;
+import dev.vitrine.run.RecordPlace;
 import dev.vitrine.support.text.Texts;
 import dev.vitrine.ui.view.TextCanvas;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -24,6 +28,7 @@ import java.util.Set;
 /// @param time `now`, or how long ago it happened
 /// @param reason more words, up to the setting; may be empty
 /// @param isRoot whether it is a fault or what a person did
+/// @param record what a click opens; null for nothing
 record WaitLine(
         int depth,
         int effect,
@@ -32,7 +37,8 @@ record WaitLine(
         String reason,
         String setting,
         Subject about,
-        boolean isRoot) {
+        boolean isRoot,
+        @Nullable RecordLink record) {
     /// Lines of one answer; a last line says that more are left out.
     static final int LINES_MAX = 60;
 
@@ -45,7 +51,7 @@ record WaitLine(
         }
         List<WaitLine> first = new ArrayList<>(lines.all.subList(0, LINES_MAX));
         String more = say("+ %s more", lines.all.size() - LINES_MAX);
-        first.add(new WaitLine(0, -1, "", more, "", "", new Subject.OfCluster(), false));
+        first.add(new WaitLine(0, -1, "", more, "", "", new Subject.OfCluster(), false, null));
         return List.copyOf(first);
     }
 
@@ -72,7 +78,17 @@ record WaitLine(
                                 "",
                                 "",
                                 finding.about(),
-                                false));
+                                false,
+                                null));
+            }
+            Finding.RecordAt at = finding.record();
+            if (at != null) {
+                String text = say("Click here to see the record at offset %s.", at.offset());
+                Subject log =
+                        new Subject.OfReplica(at.id().topic(), at.id().partition(), at.node());
+                RecordLink link =
+                        new RecordLink(new RecordPlace(at.id(), at.node(), at.offset(), -1));
+                all.add(new WaitLine(1, place, "", text, "", "", log, false, link));
             }
         }
 
@@ -99,7 +115,8 @@ record WaitLine(
                             isNew ? "" : say("This cause is explained above."),
                             state.setting(),
                             state.about(),
-                            false));
+                            false,
+                            null));
             for (int i = 0; isNew && i < state.causes().size(); i++) {
                 add(
                         state.causes().get(i),
@@ -121,7 +138,8 @@ record WaitLine(
                                 Texts.say(link.because()),
                                 link.setting(),
                                 link.about(),
-                                link.cause() == ClusterChange.ROOT));
+                                link.cause() == ClusterChange.ROOT,
+                                null));
                 above = all.size() - 1;
             }
         }

@@ -12,6 +12,7 @@ import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.ActivityLine;
 import dev.vitrine.model.projection.snapshot.SnapshotLimits;
 import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.picture.logs.RecordLink;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawingInput;
@@ -22,6 +23,7 @@ import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.picture.shapes.TextMeasure;
 import dev.vitrine.picture.shapes.TextStyle;
 import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.run.RecordPlace;
 import dev.vitrine.support.text.Texts;
 import dev.vitrine.ui.view.TextCanvas;
 import dev.vitrine.ui.view.View;
@@ -32,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Consumer;
 
 /// Shows the [Findings] about the selection. If it does not wait, explains its last change: the
 /// chain of causes back to the first one, and below it other known causes. The end of each chain
@@ -58,6 +61,7 @@ public final class WhyView implements View {
     private @Nullable CauseChain chain;
     private List<ClusterChange> seen = List.of();
     private Runnable redraw = () -> {};
+    private Consumer<RecordPlace> onRecord = _ -> {};
 
     /// Why [#asked] waits, or that it does not; empty when the question is about a change.
     private List<WaitLine> waits = List.of();
@@ -88,6 +92,11 @@ public final class WhyView implements View {
     @Override
     public void onChange(Runnable redraw) {
         this.redraw = redraw;
+    }
+
+    /// @param onRecord opens the record that a finding points at
+    public void setOnRecord(Consumer<RecordPlace> onRecord) {
+        this.onRecord = onRecord;
     }
 
     @Override
@@ -250,14 +259,19 @@ public final class WhyView implements View {
         TextStyle style = shown.depth() == 0 ? TextStyle.STRONG : TextStyle.BODY;
         words(canvas, dot + DOT + 8, y, shown.text(), style, shown.reason(), shown.setting());
         String more = (shown.reason() + " " + shown.setting()).strip();
-        canvas.element(
-                "wait-" + row,
-                DrawnElement.Role.NOTE,
-                shown.text(),
-                shown.isRoot() ? "ROOT" : shown.depth() == 0 ? "STATE" : "CAUSE",
-                shown.text() + (more.isEmpty() ? "" : ": " + more) + "\n" + shown.time(),
-                box,
-                subject);
+        canvas.drawing.add(
+                new DrawnElement(
+                                "wait-" + row,
+                                DrawnElement.Role.NOTE,
+                                shown.text(),
+                                shown.isRoot() ? "ROOT" : shown.depth() == 0 ? "STATE" : "CAUSE",
+                                shown.text()
+                                        + (more.isEmpty() ? "" : ": " + more)
+                                        + "\n"
+                                        + shown.time(),
+                                box,
+                                subject)
+                        .with(shown.record()));
     }
 
     private static void spine(TextCanvas canvas, double top, double bottom) {
@@ -278,6 +292,10 @@ public final class WhyView implements View {
     /// A click on the last link of a chain with earlier causes explains this link.
     @Override
     public boolean pressed(DrawnElement element) {
+        if (element.value() instanceof RecordLink(RecordPlace place)) {
+            onRecord.accept(place);
+            return true;
+        }
         if (!(element.value() instanceof WhyLink(long change))) {
             return false;
         }

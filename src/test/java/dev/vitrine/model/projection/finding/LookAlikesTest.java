@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vitrine.engine.event.Event;
 import dev.vitrine.engine.event.Reason;
 import dev.vitrine.model.projection.EventsByHand;
+import dev.vitrine.model.projection.finding.Finding.Kind;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.SnapshotLimits;
 import dev.vitrine.model.projection.snapshot.Subject;
@@ -13,9 +14,60 @@ import org.junit.jupiter.api.Test;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /// A finding names one cause only if the events show it. `MistakesTest` has real programs.
 final class LookAlikesTest extends EventsByHand {
+    /// The kinds that need no look-alike, by reason.
+    private static final Map<String, List<Kind>> EXEMPT =
+            Map.of(
+                    "It names each cause that fits.",
+                    List.of(
+                            Kind.FENCED,
+                            Kind.MEMBER_VANISHED,
+                            Kind.LEFT_WITHOUT_SENDING,
+                            Kind.NEVER_SENT,
+                            Kind.ASKED_AND_LEFT,
+                            Kind.COMMIT_BEYOND_END,
+                            Kind.COMMIT_STANDS,
+                            Kind.NOT_FETCHING,
+                            Kind.COMMITS_ONE_BEHIND,
+                            Kind.NEVER_COMMITTED,
+                            Kind.KEY_SPLIT,
+                            Kind.HOT_PARTITION),
+                    "It repeats the error, right or quota that the broker applied.",
+                    List.of(Kind.DENIED, Kind.TOO_LARGE, Kind.REFUSED, Kind.THROTTLED),
+                    "It repeats what the user did.",
+                    List.of(Kind.LINK_FAULT, Kind.PAUSED, Kind.CONNECTED_TO_PAUSED),
+                    "It gives a state or numbers, and no cause.",
+                    List.of(Kind.LAG_GROWS, Kind.REBALANCING, Kind.NO_REPLICAS, Kind.STATE),
+                    "It repeats what a watched cluster answered, or that it did not.",
+                    List.of(
+                            Kind.NOT_WATCHED,
+                            Kind.NO_ANSWER,
+                            Kind.SEEN_UNHEALTHY,
+                            Kind.SEEN_MOVING,
+                            Kind.NOT_VISIBLE));
+
+    @Test
+    void eachKindHasEitherALookAlikeOrAReason() {
+        Stream<Kind> tested =
+                Stream.of(
+                                LookAlikesTest.class,
+                                BrokerLookAlikesTest.class,
+                                ConsumerLookAlikesTest.class,
+                                ProducerLookAlikesTest.class)
+                        .flatMap(each -> Stream.of(each.getDeclaredMethods()))
+                        .filter(each -> each.isAnnotationPresent(Test.class))
+                        .flatMap(each -> Stream.ofNullable(each.getAnnotation(LookAlikeOf.class)))
+                        .flatMap(each -> Stream.of(each.value()))
+                        .distinct();
+        assertThat(Stream.concat(tested, EXEMPT.values().stream().flatMap(List::stream)))
+                .as("each kind needs a test with @LookAlikeOf, or a reason in EXEMPT")
+                .containsExactlyInAnyOrder(Kind.values());
+    }
+
     private String why(String name) {
         Snapshot state = projector.snapshot();
         return String.join(
@@ -24,7 +76,8 @@ final class LookAlikesTest extends EventsByHand {
                         state,
                         name.isEmpty()
                                 ? List.of(new Subject.OfCluster())
-                                : FindingLines.named(state, name)));
+                                : FindingLines.named(state, name),
+                        _ -> Optional.empty()));
     }
 
     private void connect(String client, String assignor, String... topics) {
@@ -67,11 +120,12 @@ final class LookAlikesTest extends EventsByHand {
         }
         assertThat(Findings.of(projector.snapshot()).all())
                 .map(Finding::kind)
-                .contains(Finding.Kind.REJOINS, Finding.Kind.REBALANCE_LOOP);
+                .contains(Kind.REJOINS, Kind.REBALANCE_LOOP);
         return why("") + why("ann");
     }
 
     @Test
+    @LookAlikeOf({Kind.REJOINS, Kind.REBALANCE_LOOP})
     void aMemberThatWasRemovedHasNotLeft() {
         assertThat(
                         afterDropOuts(
@@ -133,6 +187,7 @@ final class LookAlikesTest extends EventsByHand {
     }
 
     @Test
+    @LookAlikeOf(Kind.NO_PARTITION)
     void differentSubscriptionsAreNotTooFewPartitions() {
         connect("ann", "range", "orders");
         connect("ben", "range", "emails");
@@ -146,6 +201,7 @@ final class LookAlikesTest extends EventsByHand {
     }
 
     @Test
+    @LookAlikeOf({Kind.UNREAD_SUBSCRIPTION, Kind.SHARES_PARTITIONS})
     void differentSubscriptionsWithAReaderForEachAreNoProblem() {
         connect("ann", "range", "orders");
         connect("ben", "range", "emails");
@@ -154,6 +210,7 @@ final class LookAlikesTest extends EventsByHand {
     }
 
     @Test
+    @LookAlikeOf(Kind.NO_PARTITION)
     void anAssignorThatLeavesAMemberIdleIsNotTooFewPartitions() {
         connect("ann", "range", "emails", "orders");
         connect("ben", "range", "emails", "orders");
@@ -185,5 +242,25 @@ final class LookAlikesTest extends EventsByHand {
         assertThat(projector.snapshot().usage().accounts().all())
                 .hasSize(SnapshotLimits.CLIENTS_MAX)
                 .containsKey("producer-999");
+    }
+
+    @Test
+    @LookAlikeOf(Kind.WAITS)
+    void aMemberWhoseTopicHasNoReaderDoesNotWaitForAnotherReader() {
+        connect("ann", "range", "orders");
+        connect("ben", "range", "emails");
+        assign(Map.of(), Map.of("orders", List.of(0)));
+        assertThat(why("ann"))
+                .contains("no partition for ann: its members subscribed to different topics")
+                .doesNotContain("only one reader");
+    }
+
+    @Test
+    @LookAlikeOf(Kind.WAITS)
+    void aMemberWhoseTopicHasAReaderDoesNotWaitForItsSubscription() {
+        connect("ann", "range", "orders");
+        connect("ben", "range", "emails", "orders");
+        assign(Map.of(), Map.of("orders", List.of(0), "emails", List.of(0)));
+        assertThat(why("ann")).contains("only one reader").doesNotContain("different topics");
     }
 }

@@ -8,13 +8,15 @@ import dev.vitrine.engine.event.Event.LogTransaction;
 import dev.vitrine.engine.event.OffsetUse;
 import dev.vitrine.engine.event.QuotaEntity;
 import dev.vitrine.engine.event.Reason;
+import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.engine.event.TransactionState;
-import dev.vitrine.model.projection.EventsByHand;
+import dev.vitrine.model.projection.finding.ScriptedPrograms;
 import dev.vitrine.model.projection.snapshot.OffsetsTopic;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawingInput;
 import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.run.RecordPlace;
 import dev.vitrine.ui.Fx;
 import dev.vitrine.ui.draw.FontMeasure;
 import dev.vitrine.ui.theme.Theme;
@@ -22,12 +24,13 @@ import dev.vitrine.ui.theme.Theme;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
 /// "Why does this wait?" Broker 1 leads orders-0, which needs three in-sync replicas. Broker 2 is
 /// the active controller.
-final class WaitsTest extends EventsByHand {
+final class WaitsTest extends ScriptedPrograms {
     private static final Subject SHOP = new Subject.OfClient("shop");
     private static final Subject ANN = new Subject.OfClient("ann");
     private static final Subject BILLING = new Subject.OfGroup("billing");
@@ -407,5 +410,54 @@ final class WaitsTest extends EventsByHand {
         kill(1);
         assertThat(draw(SHOP).elements().getFirst().text()).isEqualTo(WAITS);
         assertThat(draw(new Subject.OfNode(1)).elements().getFirst().text()).isEqualTo(WAITS);
+    }
+
+    @Test
+    void emptyGroupIsExplainedByItsLastMember() {
+        group("Empty", 0);
+        assertThat(ask(BILLING))
+                .contains("because it has no members")
+                .noneMatch(line -> line.startsWith("because group billing:"));
+        group("Stable", 1, "ann");
+        emit(new Event.GroupMemberLeft(1, now, "billing", "ann", new Reason.MemberRequested("")));
+        group("PreparingRebalance", 1);
+        group("Empty", 2);
+        assertThat(ask(BILLING))
+                .containsExactly(
+                        "group billing waits",
+                        "because it has no members",
+                        "because ann leaves group billing");
+    }
+
+    @Test
+    void rebalanceIsExplainedByWhatStartedIt() {
+        group("Stable", 1, "ann");
+        group("PreparingRebalance", 1, "ann", "ben");
+        group("CompletingRebalance", 2, "ann", "ben");
+        assertThat(ask(BILLING))
+                .containsExactly(
+                        "group billing waits",
+                        "because group billing is in a rebalance",
+                        "because ben joins group billing");
+    }
+
+    @Test
+    void aClickOpensTheRecordAtACommitThatStands() {
+        List<RecordPlace> opened = new ArrayList<>();
+        view.setOnRecord(opened::add);
+        join("ann", 0);
+        read("ann", OffsetUse.Kind.FETCHED, 0, 10);
+        commit(5);
+        pass(12_000);
+        List<String> lines = ask(ANN);
+        assertThat(lines).contains("Click here to see the record at offset 5.");
+
+        draw(ANN).elements().forEach(view::pressed);
+        assertThat(opened)
+                .containsExactly(new RecordPlace(new TopicPartition("orders", 0), 1, 5, -1));
+        assertThat(draw(new Subject.OfReplica("orders", 0, 1)).elements())
+                .as("the answer stays when the open record selects its log")
+                .map(DrawnElement::text)
+                .isEqualTo(lines);
     }
 }

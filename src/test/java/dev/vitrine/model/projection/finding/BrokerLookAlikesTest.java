@@ -1,0 +1,96 @@
+package dev.vitrine.model.projection.finding;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.vitrine.engine.event.Event;
+import dev.vitrine.engine.event.Reason;
+import dev.vitrine.model.projection.finding.Finding.Kind;
+import dev.vitrine.model.projection.snapshot.OffsetsTopic;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+
+/// Broker 1 leads orders-0, which needs three in-sync replicas.
+final class BrokerLookAlikesTest extends ScriptedPrograms {
+    @Test
+    @LookAlikeOf({Kind.LEADER_DOWN, Kind.FOLLOWER_DOWN})
+    void aDeadBrokerIsBlamedOnlyForTheRoleThatItStillHas() {
+        kill(1);
+        assertThat(said(Kind.LEADER_DOWN)).contains("Broker 1");
+        assertThat(said(Kind.FOLLOWER_DOWN)).isEmpty();
+
+        partition(List.of(2, 3), 2, 1, Reason.NONE);
+        kill(3);
+        assertThat(said(Kind.LEADER_DOWN)).isEmpty();
+        assertThat(said(Kind.FOLLOWER_DOWN)).contains("Broker 3").doesNotContain("Broker 1");
+    }
+
+    @Test
+    @LookAlikeOf({Kind.ALL_DOWN, Kind.NO_MAJORITY})
+    void pausedNodesAreNotDead() {
+        ALL.forEach(node -> emit(new Event.NodePaused(node, now, true)));
+        assertThat(said(Kind.ALL_DOWN)).isEmpty();
+        assertThat(said(Kind.NO_MAJORITY))
+                .contains("do not answer")
+                .doesNotContain("dead", "Restart");
+
+        ALL.forEach(this::kill);
+        assertThat(said(Kind.ALL_DOWN)).contains("Restart");
+    }
+
+    @Test
+    @LookAlikeOf(Kind.NO_LEADER)
+    void aCompleteReplicaThatRunsIsNotMissing() {
+        partition(List.of(1), -1, 1, Reason.NONE);
+        assertThat(said(Kind.NO_LEADER)).contains("no leader yet").doesNotContain("only broker");
+
+        kill(1);
+        assertThat(said(Kind.NO_LEADER)).contains("only broker 1");
+    }
+
+    @Test
+    @LookAlikeOf(Kind.TOO_FEW_IN_SYNC)
+    void aMissingReplicaIsNotAlwaysOneTooFew() {
+        partition(List.of(1, 2), 1, 0, Reason.NONE);
+        assertThat(said(Kind.TOO_FEW_IN_SYNC)).contains("needs 3");
+
+        emit(new Event.ConfigChanged(1, now, "topic orders", "min.insync.replicas", "2"));
+        assertThat(said(Kind.TOO_FEW_IN_SYNC)).isEmpty();
+    }
+
+    @Test
+    @LookAlikeOf(Kind.CUT_OFF)
+    void aFencedBrokerWithOneLinkLeftIsNotCutOff() {
+        cut(1, 2);
+        fence(1);
+        assertThat(said(Kind.CUT_OFF)).isEmpty();
+
+        cut(1, 3);
+        assertThat(said(Kind.CUT_OFF)).contains("Broker 1");
+    }
+
+    @Test
+    @LookAlikeOf(Kind.NOT_LEADING)
+    void aBrokerThatIsOutOfSyncDoesNotWaitForAnElection() {
+        partition(List.of(2, 3), 2, 1, Reason.NONE);
+        assertThat(said(Kind.NOT_LEADING)).isEmpty();
+
+        partition(ALL, 2, 1, Reason.NONE);
+        assertThat(said(Kind.NOT_LEADING)).contains("preferred election");
+    }
+
+    @Test
+    @LookAlikeOf(Kind.NO_COORDINATOR)
+    void aDeadLeaderOfTheRecordsIsNotTheCoordinator() {
+        addTopic(OffsetsTopic.NAME, 0);
+        partition(OffsetsTopic.NAME, 0, List.of(1, 2), 1, 0, Reason.NONE);
+        partition(ALL, 3, 1, Reason.NONE);
+        join("ann", 0);
+        kill(3);
+        assertThat(said(Kind.NO_COORDINATOR)).isEmpty();
+
+        kill(1);
+        assertThat(said(Kind.NO_COORDINATOR)).contains("billing");
+    }
+}

@@ -1,0 +1,156 @@
+package dev.vitrine.model.projection.finding;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.vitrine.engine.event.Event;
+import dev.vitrine.engine.event.Event.LogTransaction;
+import dev.vitrine.engine.event.OffsetUse;
+import dev.vitrine.engine.event.Reason;
+import dev.vitrine.engine.event.TransactionState;
+import dev.vitrine.model.projection.finding.Finding.Kind;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+import java.util.Map;
+
+/// The partition orders-0 has ten records, and its consumers use the group billing.
+final class ConsumerLookAlikesTest extends ScriptedPrograms {
+    @BeforeEach
+    void tenRecordsAreStored() {
+        openLog("orders", 0, 10);
+    }
+
+    @Test
+    @LookAlikeOf({Kind.ALL_COMMITTED, Kind.BEGAN_AT_END})
+    void aCommitAfterAStartAtTheEndIsNotItsCause() {
+        join("ann", 0);
+        read("ann", OffsetUse.Kind.LISTED_END, 10, 10);
+        read("ann", OffsetUse.Kind.FETCHED, 10, 10);
+        commit(10);
+        pass(2_000);
+        assertThat(said(Kind.ALL_COMMITTED)).isEmpty();
+
+        join("ben", 0);
+        read("ben", OffsetUse.Kind.LISTED_END, 10, 10);
+        read("ben", OffsetUse.Kind.FETCHED, 10, 10);
+        pass(2_000);
+        assertThat(said(Kind.BEGAN_AT_END)).contains("ann began").doesNotContain("ben");
+        // A new group alone would begin at the end again.
+        assertThat(said(Kind.ALL_COMMITTED))
+                .contains("ben has got no record", "auto.offset.reset=earliest");
+    }
+
+    @Test
+    @LookAlikeOf(Kind.ALL_COMMITTED)
+    void aPartitionThatWasNeverFetchedIsNotCommitted() {
+        addPartition("orders", 1, 10);
+        join("ann", 0, 1);
+        commit(10);
+        read("ann", OffsetUse.Kind.FETCHED, 10, 10);
+        pass(2_000);
+        assertThat(said(Kind.ALL_COMMITTED)).isEmpty();
+
+        join("ann", 0);
+        assertThat(said(Kind.ALL_COMMITTED)).contains("ann has got no record");
+    }
+
+    @Test
+    @LookAlikeOf(Kind.JUMPED)
+    void neitherASeekNorAnOffsetBeyondTheEndIsRetention() {
+        join("ann", 0);
+        read("ann", OffsetUse.Kind.FETCHED, 0, 2);
+        read("ann", OffsetUse.Kind.FETCHED, 6, 10);
+        assertThat(said(Kind.JUMPED)).isEmpty();
+
+        read("ann", OffsetUse.Kind.OUT_OF_RANGE, 50, 50);
+        read("ann", OffsetUse.Kind.FETCHED, 10, 10);
+        assertThat(said(Kind.JUMPED)).contains("beyond the end").doesNotContain("retention.ms");
+    }
+
+    @Test
+    @LookAlikeOf(Kind.HELD_BACK)
+    void anOpenTransactionHoldsOnlyAReadCommittedConsumerThatHasReachedIt() {
+        emit(
+                new Event.TransactionChanged(
+                        1,
+                        now,
+                        "till",
+                        7,
+                        0,
+                        TransactionState.ONGOING,
+                        Map.of("orders", List.of(0)),
+                        Reason.NONE));
+        emit(
+                new Event.LogTransactionChanged(
+                        1, now, "orders", 0, new LogTransaction(7, 5, LogTransaction.OPEN, false)));
+        join("ann", 0);
+        stayAt(OffsetUse.Kind.FETCHED_COMMITTED, 3);
+        assertThat(said(Kind.HELD_BACK)).isEmpty();
+        stayAt(OffsetUse.Kind.FETCHED, 5);
+        assertThat(said(Kind.HELD_BACK)).isEmpty();
+
+        stayAt(OffsetUse.Kind.FETCHED_COMMITTED, 5);
+        assertThat(said(Kind.HELD_BACK)).contains("the transaction of till");
+    }
+
+    private void stayAt(OffsetUse.Kind how, int at) {
+        read("ann", how, at, at);
+        pass(2_000);
+        read("ann", how, at, at);
+    }
+
+    @Test
+    @LookAlikeOf(Kind.LAG_OF_MARKERS)
+    void aRecordBeforeTheMarkerIsRealLag() {
+        emit(
+                new Event.LogTransactionChanged(
+                        1, now, "orders", 0, new LogTransaction(7, 5, 9, true)));
+        join("ann", 0);
+        commit(8);
+        assertThat(said(Kind.LAG_OF_MARKERS)).isEmpty();
+
+        commit(9);
+        assertThat(said(Kind.LAG_OF_MARKERS)).contains("a lag of 1");
+    }
+
+    @Test
+    @LookAlikeOf({Kind.SAME_PARTITIONS, Kind.CHOSE_PARTITIONS})
+    void membersThatHandOverAPartitionDidNotCallAssign() {
+        for (String member : List.of("ann", "ben")) {
+            join(member, 0);
+            read(member, OffsetUse.Kind.FETCHED, 0, 10);
+        }
+        assertThat(said(Kind.SAME_PARTITIONS)).isEmpty();
+        assertThat(said(Kind.CHOSE_PARTITIONS)).isEmpty();
+
+        readWithoutJoining("cy");
+        assertThat(said(Kind.CHOSE_PARTITIONS)).contains("cy chose");
+        readWithoutJoining("di");
+        assertThat(said(Kind.SAME_PARTITIONS)).contains("cy and di");
+    }
+
+    private void readWithoutJoining(String client) {
+        connect(client);
+        askGroup(client, "OffsetFetch");
+        read(client, OffsetUse.Kind.FETCHED, 0, 10);
+    }
+
+    @Test
+    @LookAlikeOf({Kind.SIMILAR_TOPIC, Kind.MISSING_TOPIC})
+    void anEmptyTopicWithAnotherNumberIsNeitherMistypedNorMissing() {
+        addTopic("retry-1", 10);
+        addTopic("retry-2", 0);
+        join("ann");
+        askAbout("ann", "retry-2");
+        pass(3_000);
+        assertThat(said(Kind.SIMILAR_TOPIC)).isEmpty();
+        assertThat(said(Kind.MISSING_TOPIC)).isEmpty();
+
+        askAbout("ann", "retry-3");
+        assertThat(said(Kind.MISSING_TOPIC)).contains("retry-3");
+        askAbout("ann", "order");
+        assertThat(said(Kind.SIMILAR_TOPIC)).contains("The topic orders has records");
+    }
+}
