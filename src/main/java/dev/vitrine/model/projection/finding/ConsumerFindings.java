@@ -318,13 +318,13 @@ record ConsumerFindings(Snapshot now, Waits waits, ClientActivity client) {
                     || reading.position() <= lag.committed() + 1
                     || log.markersFrom(lag.committed()) > 0
                     || !isOwn(lag.id())
-                    || now.atMs() - Math.max(fromMs, now.usage().completeFromMs()) < STANDS_MS) {
+                    || now.atMs() < standsFrom(fromMs)) {
                 continue;
             }
             return Optional.of(
                     found(
                                     Kind.COMMIT_STANDS,
-                                    fromMs + STANDS_MS,
+                                    standsFrom(fromMs),
                                     Message.of(
                                             "%s has fetched %s up to offset %s, but the commit has"
                                                     + " stood at offset %s for %s s.",
@@ -343,6 +343,15 @@ record ConsumerFindings(Snapshot now, Waits waits, ClientActivity client) {
                                                 + " log would show an exception.")));
         }
         return Optional.empty();
+    }
+
+    /// A consumer that has stopped fetching, and still commits, still runs its loop. Then its
+    /// commit says more than [#notFetching], and takes that place without waiting longer.
+    private long standsFrom(long fromMs) {
+        long dueMs = Math.max(fromMs, now.usage().completeFromMs()) + STANDS_MS;
+        return client.committedAtMs() < fromMs + IDLE_MS
+                ? dueMs
+                : notFetching().map(idle -> Math.min(idle.sinceMs(), dueMs)).orElse(dueMs);
     }
 
     private Optional<Finding> paused() {

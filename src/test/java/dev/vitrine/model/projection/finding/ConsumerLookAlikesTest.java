@@ -153,4 +153,21 @@ final class ConsumerLookAlikesTest extends ScriptedPrograms {
         askAbout("ann", "order");
         assertThat(said(Kind.SIMILAR_TOPIC)).contains("The topic orders has records");
     }
+
+    @Test
+    @LookAlikeOf(Kind.NOT_FETCHING)
+    void aConsumerThatRepeatsItsCommitIsNotToldToPoll() {
+        join("ann", 0);
+        read("ann", OffsetUse.Kind.FETCHED, 0, 10);
+        pass(5_000);
+        askGroup("ann", "OffsetCommit");
+        commit(5);
+        pass(5_000);
+        assertThat(said(Kind.NOT_FETCHING)).contains("[poll()]");
+
+        askGroup("ann", "OffsetCommit");
+        commit(5);
+        assertThat(said(Kind.NOT_FETCHING)).isEmpty();
+        assertThat(said(Kind.COMMIT_STANDS)).contains("at offset 5 for 5 s");
+    }
 }

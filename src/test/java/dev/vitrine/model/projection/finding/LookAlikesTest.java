@@ -31,7 +31,6 @@ final class LookAlikesTest extends EventsByHand {
                             Kind.ASKED_AND_LEFT,
                             Kind.COMMIT_BEYOND_END,
                             Kind.COMMIT_STANDS,
-                            Kind.NOT_FETCHING,
                             Kind.COMMITS_ONE_BEHIND,
                             Kind.NEVER_COMMITTED,
                             Kind.KEY_SPLIT,
