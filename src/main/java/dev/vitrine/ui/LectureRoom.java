@@ -59,6 +59,11 @@ record LectureRoom(
     }
 
     @Override
+    public BooleanProperty titleShownProperty() {
+        return layout.view().titleShownProperty();
+    }
+
+    @Override
     public void begin(String keys) {
         layout.open();
         layout.view().setHelp(keys);

@@ -6,6 +6,7 @@ import dev.vitrine.Sweep;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.picture.words.ShownQuestion;
+import dev.vitrine.ui.model.Ending;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Prompt;
 import dev.vitrine.ui.run.Session;
@@ -62,6 +63,62 @@ final class LectureJourneyTest {
             freezesTheCluster();
             leaves();
         });
+    }
+
+    @Test
+    void classVotesAfterOneClickTooManyAndGoesOnToTheNextLesson() {
+        teach(() -> {
+            beginsOnOneScreen();
+            goesOnToTheQuestion();
+            returnsToTheQuestion();
+            typesCounts();
+            endsWithTheLateVote();
+            beginsTheNextLessonWithItsTitle();
+        });
+    }
+
+    private boolean asks() {
+        ShownQuestion asked = lesson.questionProperty().get();
+        return asked != null && asked.waits();
+    }
+
+    private void returnsToTheQuestion() {
+        Session session = open.session();
+        open.robot.type(KeyCode.PAGE_DOWN);
+        Await.until("the result", () -> lesson.promptProperty().get() == Prompt.CONTINUE);
+        open.robot.type(KeyCode.PAGE_UP);
+        Await.until("the question", () -> isAt(2, 1) && asks());
+        assertThat(Fx.on(() -> open.has(".v-answer-right"))).isFalse();
+        assertThat(open.session()).isSameAs(session);
+    }
+
+    private void typesCounts() {
+        open.robot.type(KeyCode.V, KeyCode.DIGIT4, KeyCode.DIGIT0, KeyCode.ENTER, KeyCode.DIGIT7);
+        open.robot.type(KeyCode.ESCAPE, KeyCode.DIGIT2, KeyCode.ENTER);
+        Await.until("the result", () -> lesson.promptProperty().get() == Prompt.CONTINUE);
+        assertThat(Fx.on(() -> votes(1) + " " + votes(2))).isEqualTo("40× 8×");
+    }
+
+    private void endsWithTheLateVote() {
+        String question = Fx.on(() -> lesson.questionProperty().get().text());
+        while (!Fx.on(() -> open.window().layout().view().lookup("#ending") != null)) {
+            open.robot.type(KeyCode.PAGE_DOWN);
+            Await.until("the next page", () -> waits() || lesson.endingProperty().get() != null);
+        }
+        assertThat(Fx.on(() -> lesson.endingProperty().get().missed()))
+                .extracting(Ending.Missed::question)
+                .containsExactly(question);
+    }
+
+    private void beginsTheNextLessonWithItsTitle() {
+        String next = Fx.on(() -> lesson.nextProperty().get());
+        open.robot.type(KeyCode.PAGE_DOWN);
+        Await.until("the next lesson", () -> isAt(1, 1));
+        assertThat(Fx.on(() -> ((Label) open.node("#title-page-name")).getText())).isEqualTo(next);
+        Prompt first = Fx.on(() -> lesson.promptProperty().get());
+        open.robot.type(KeyCode.PAGE_DOWN);
+        Await.until("its first step", () -> !open.has("#title-page"));
+        assertThat(Fx.on(() -> isAt(1, 1) && lesson.promptProperty().get() == first)).isTrue();
     }
 
     private void teach(Runnable journey) {
@@ -160,6 +217,8 @@ final class LectureJourneyTest {
 
     private void goesTwoStepsBack() {
         Session session = open.session();
+        open.robot.type(KeyCode.PAGE_UP);
+        Await.until("the question", this::asks);
         open.robot.type(KeyCode.PAGE_UP, KeyCode.PAGE_UP);
         Await.until("the second step", () -> isAt(1, 2));
         assertThat(Fx.on(() -> lesson.termsProperty().get()))
@@ -168,8 +227,12 @@ final class LectureJourneyTest {
         open.robot.type(KeyCode.R);
         Await.until("the replay", () -> lesson.review().shareProperty().get() < 1);
         open.robot.type(KeyCode.PAGE_DOWN, KeyCode.PAGE_DOWN);
+        Await.until("the question on the way", this::asks);
+        open.robot.type(KeyCode.PAGE_DOWN);
         Await.until("the votes again", () -> isAt(2, 1) && votes(2).equals("2×"));
         assertThat(open.session()).isSameAs(session);
+        open.robot.type(KeyCode.PAGE_UP);
+        Await.until("the question", this::asks);
         open.robot.type(KeyCode.PAGE_UP, KeyCode.PAGE_UP);
         Await.until("the second step again", () -> isAt(1, 2));
     }

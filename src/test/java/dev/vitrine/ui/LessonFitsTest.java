@@ -9,6 +9,7 @@ import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.picture.shapes.TextStyle;
 import dev.vitrine.picture.words.ShownQuestion;
 import dev.vitrine.picture.words.ShownQuestion.Choice;
 import dev.vitrine.run.player.Turn;
@@ -52,6 +53,9 @@ final class LessonFitsTest {
 
     /// The height of a projector's picture, in the smallest letters that it may have.
     private static final double LETTERS_PER_HEIGHT = 50;
+
+    /// The same for the answers that a class votes on.
+    private static final double ANSWERS_PER_HEIGHT = 38;
 
     private static WindowParts window;
 
@@ -165,6 +169,7 @@ final class LessonFitsTest {
                     found.addAll(Fx.on(() -> faults(lesson, width, height)));
                 }
             }
+            found.addAll(Fx.on(() -> faultsOfLongChoices(width, height)));
         } finally {
             Fx.on(() -> {
                 window.lesson().setLecture(false);
@@ -188,6 +193,7 @@ final class LessonFitsTest {
                     model.ask(question(question));
                     find(where, width, height, found);
                     if (model.lectureProperty().get()) {
+                        findSmallQuestion(where, height, found);
                         findResult(step, where, width, height, found);
                     }
                     model.questionProperty().set(null);
@@ -261,6 +267,48 @@ final class LessonFitsTest {
         }
         model.leave();
         return found;
+    }
+
+    private static List<String> faultsOfLongChoices(double width, double height) {
+        List<String> found = new ArrayList<>();
+        String choice = "The shop got no answer from the old leader, so it sent both orders again.";
+        LessonModel model = window.lesson();
+        model.begin("Long choices", List.of("Why"));
+        model.enterStep("Only broker 3 had the last two orders, and its process died.", List.of());
+        model.ask(
+                ShownQuestion.of(
+                        "Why does the kitchen get both orders all the same?",
+                        IntStream.range(0, 3).mapToObj(i -> new Choice(choice, i, null)).toList()));
+        find("long choices: ", width, height, found);
+        findSmallQuestion("long choices: ", height, found);
+        return found;
+    }
+
+    private static void findSmallQuestion(String where, double height, List<String> found) {
+        Node view = window.layout().view();
+        Node question = view.lookup("#question-text");
+        double drawn =
+                TextStyle.DISPLAY.size()
+                        * window.layout().stage().getLocalToSceneTransform().getMyy();
+        if (drawn >= size(question)) {
+            found.add(where + "the stage has larger letters than the question");
+        }
+        for (Node other : view.lookupAll("*")) {
+            if (other instanceof Labeled
+                    && !other.equals(question)
+                    && size(other) >= size(question)) {
+                found.add(where + other + " is as large as the question");
+            }
+        }
+        for (Node answer : view.lookupAll(".v-answer")) {
+            if (size(answer) < height / ANSWERS_PER_HEIGHT) {
+                found.add(where + answer + " is only " + size(answer) + " high");
+            }
+        }
+    }
+
+    private static double size(Node text) {
+        return ((Labeled) text).getFont().getSize() * text.getLocalToSceneTransform().getMyy();
     }
 
     /// After the vote of a class.

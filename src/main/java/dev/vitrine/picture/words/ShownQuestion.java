@@ -140,6 +140,11 @@ public record ShownQuestion(
         return new ShownQuestion(text, choices, offsets, given, right, because, others);
     }
 
+    /// With the answer and the votes of another round.
+    public ShownQuestion answeredLike(ShownQuestion other) {
+        return new ShownQuestion(text, choices, offsets, other.given, right, because, other.votes);
+    }
+
     /// Ends the vote. The answer with the most votes is that of the class.
     public ShownQuestion endVote() {
         if (votes == null) {

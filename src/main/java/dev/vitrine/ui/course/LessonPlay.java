@@ -95,11 +95,7 @@ public final class LessonPlay implements Audience {
     /// Completes when the lesson should do the rest of the student's turn.
     private volatile CompletableFuture<Void> turn = CompletableFuture.completedFuture(null);
 
-    /// Whether this step's question has an answer. In a lecture the class may give none. Only used
-    /// on the player's thread.
-    private boolean isAnswered = true;
-
-    /// Only used on the player's thread, until the lesson has ended.
+    /// Only used on the JavaFX thread.
     private final Predictions predictions = new Predictions();
 
     /// What the steps so far propose to try.
@@ -266,6 +262,7 @@ public final class LessonPlay implements Audience {
         referencesToCome = List.of();
         pacing.followNextRecord();
         show(() -> {
+            predictions.endStep(lessonModel.questionProperty().get());
             List<CommandOutput> before = lessonModel.references().outputsProperty().get();
             lessonModel.enterStep("", shown);
             if (step.keepsOutput()) {
@@ -334,7 +331,7 @@ public final class LessonPlay implements Audience {
         show(() -> ask(question));
         pacing.beginWait(runsOn);
         OptionalLong answer = answers.take();
-        isAnswered = answer.isPresent();
+
         pacing.endWait();
         // The facts are shown after the answer, because they would reveal it.
         List<String> shown = facts;
@@ -418,9 +415,8 @@ public final class LessonPlay implements Audience {
     public void onVerdict(AnswerResult verdict) {
         show(() -> lessonModel.diagnosis().hiddenProperty().set(false));
         awaitPicture();
-        if (isAnswered) {
-            predictions.add(verdict, repeat);
-        }
+        String teaches = repeat;
+        show(() -> predictions.judge(verdict, teaches));
         show(() -> keep(verdict));
         if (explains) {
             verdictToCome = verdict;
@@ -435,7 +431,8 @@ public final class LessonPlay implements Audience {
                 .filter(answer -> answer.step().equals(number))
                 .findFirst()
                 .ifPresent(answer ->
-                        predictions.addEarlier(answer, verdict, step.guidance().repeat()));
+                        show(() ->
+                                predictions.addEarlier(answer, verdict, step.guidance().repeat())));
     }
 
     private void reveal(@Nullable AnswerResult verdict) {
@@ -529,6 +526,7 @@ public final class LessonPlay implements Audience {
         }
         show(() -> {
             if (outcome.broken().isEmpty()) {
+                predictions.endStep(lessonModel.questionProperty().get());
                 lessonModel.finish();
                 List<String> terms =
                         introduced.stream()

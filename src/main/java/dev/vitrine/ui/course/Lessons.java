@@ -747,8 +747,13 @@ public final class Lessons {
         return model.puzzle();
     }
 
+    /// A class begins at the first step, wherever the speaker has left that lesson.
     public void startNext() {
-        next().ifPresent(id -> goOn(id.file()));
+        if (model.lectureProperty().get()) {
+            next().ifPresent(id -> start(id.file(), 1));
+        } else {
+            next().ifPresent(id -> goOn(id.file()));
+        }
     }
 
     /// Returns to free play.

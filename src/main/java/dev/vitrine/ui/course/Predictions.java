@@ -8,11 +8,15 @@ import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Outcome;
 import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.file.AnswerSheet;
+import dev.vitrine.picture.words.ShownQuestion;
 import dev.vitrine.ui.model.Ending;
 import dev.vitrine.ui.model.Ending.Missed;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 
 /// What the student has predicted in one lesson, for its last page and for the teacher.
 final class Predictions {
@@ -20,8 +24,38 @@ final class Predictions {
     private final List<Missed> missed = new ArrayList<>();
     private int asked;
 
+    /// The result of the present step, until it is counted.
+    private @Nullable Judged judged;
+
+    private record Judged(AnswerResult result, String repeat) {}
+
     /// @param repeat the id of the lesson that teaches the answer; empty for none
-    void add(AnswerResult result, String repeat) {
+    void judge(AnswerResult result, String repeat) {
+        judged = new Judged(result, repeat);
+    }
+
+    /// Counts the step's answer. A class can vote again until now, and may give no answer.
+    void endStep(@Nullable ShownQuestion shown) {
+        Judged last = judged;
+        judged = null;
+        if (last == null) {
+            return;
+        }
+        AnswerResult result = last.result();
+        if (shown == null || shown.votes() == null) {
+            add(result, last.repeat());
+        } else if (shown.given() != null) {
+            add(
+                    new AnswerResult(
+                            result.question(),
+                            OptionalLong.of(shown.given()),
+                            result.right(),
+                            result.text()),
+                    last.repeat());
+        }
+    }
+
+    private void add(AnswerResult result, String repeat) {
         asked++;
         if (!isRight(result)) {
             missed.add(missed(result, repeat));

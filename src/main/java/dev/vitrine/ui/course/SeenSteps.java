@@ -1,6 +1,7 @@
 package dev.vitrine.ui.course;
 
 import dev.vitrine.picture.words.ShownQuestion;
+import dev.vitrine.picture.words.Votes;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Phase;
 import dev.vitrine.ui.model.LessonModel.Prompt;
@@ -33,21 +34,36 @@ final class SeenSteps {
 
     private @Nullable Mark result;
 
+    /// The question of the present step, after a lecture has passed it. It follows the steps.
+    private @Nullable Seen vote;
+
     SeenSteps(LessonModel model, RunView view) {
         this.model = model;
         this.view = view;
     }
 
     int size() {
-        return steps.size();
+        return steps.size() + (vote != null && model.lectureProperty().get() ? 1 : 0);
     }
 
     Seen get(int index) {
-        return steps.get(index);
+        return vote != null && isVote(index) ? vote : steps.get(index);
+    }
+
+    boolean isVote(int index) {
+        return index == steps.size();
+    }
+
+    /// Keeps the question that is shown, with its votes.
+    void keepVote(LessonLayout.Look look) {
+        model.changeVotes(Votes::endTyping);
+        Mark at = begun;
+        vote = at == null ? null : new Seen(new StepPage(model), look, new RunSpan(at, at));
     }
 
     void clear() {
         steps.clear();
+        vote = null;
         begun = null;
         result = null;
     }
@@ -71,6 +87,10 @@ final class SeenSteps {
     void goOn(LessonLayout.Look look) {
         if (isBeforeActions()) {
             begun = view.mark().orElse(null);
+            ShownQuestion asked = model.questionProperty().get();
+            if (asked != null && asked.waits() && asked.votes() != null) {
+                keepVote(look);
+            }
         } else if (model.promptProperty().get() == Prompt.CONTINUE) {
             RunSpan span = present();
             if (span == null) {
@@ -78,6 +98,7 @@ final class SeenSteps {
             } else {
                 steps.add(new Seen(new StepPage(model), look, span));
             }
+            vote = null;
             begun = null;
             result = null;
         }

@@ -1,5 +1,6 @@
 package dev.vitrine.ui.course;
 
+import dev.vitrine.picture.words.ShownQuestion;
 import dev.vitrine.ui.course.SeenSteps.Seen;
 import dev.vitrine.ui.model.Futures;
 import dev.vitrine.ui.model.LessonModel;
@@ -23,6 +24,9 @@ import java.util.List;
 /// step 1 ◄── Back ── step 2 ◄── Back ── the present step, or the last page
 ///    └─── Continue ───►  └─── Continue ───►
 /// ```
+///
+/// In a lecture, the question of the present step stands between that step and the one before. The
+/// class can vote there again.
 public final class StepReview {
     private static final Logger LOG = LoggerFactory.getLogger(StepReview.class);
 
@@ -43,6 +47,9 @@ public final class StepReview {
 
     /// The index of that earlier step.
     private int shown;
+
+    /// The question of the present step after another vote, until that step is shown; else null.
+    private @Nullable ShownQuestion votedAgain;
 
     /// The moments of the shown step; null until they are needed and read.
     private @Nullable StepReplay replay;
@@ -66,6 +73,12 @@ public final class StepReview {
         model.promptProperty().subscribe(this::observe);
         model.questionProperty().subscribe(this::observe);
         model.phaseProperty().subscribe(this::observe);
+        model.lectureProperty()
+                .subscribe((was, now) -> {
+                    if (showsVote()) {
+                        showPresent();
+                    }
+                });
         layout.setOnFrame(this::frame);
         layout.onExplore(this::showPresent);
     }
@@ -100,6 +113,7 @@ public final class StepReview {
 
     /// The window leaves the cluster, and with it the recording.
     void forget() {
+        votedAgain = null;
         present = null;
         postponed.clear();
         seen.clear();
@@ -119,6 +133,7 @@ public final class StepReview {
         if (index < 0) {
             return model.isAtFirstStep();
         }
+        leaveVote();
         if (present == null) {
             present = new Present(new StepPage(model), layout.look());
         }
@@ -143,6 +158,27 @@ public final class StepReview {
         return true;
     }
 
+    private boolean showsVote() {
+        return present != null && seen.isVote(shown);
+    }
+
+    private void leaveVote() {
+        ShownQuestion asked = model.questionProperty().get();
+        if (showsVote() && asked != null) {
+            Long number = model.selectedProperty().get();
+            votedAgain = number == null ? asked.endVote() : asked.answer(number);
+            seen.keepVote(layout.look());
+        }
+    }
+
+    private void showNewVotes() {
+        ShownQuestion asked = model.questionProperty().get();
+        if (asked != null && votedAgain != null) {
+            model.questionProperty().set(asked.answeredLike(votedAgain));
+        }
+        votedAgain = null;
+    }
+
     private void showEarlier(int index) {
         shown = index;
         Seen step = seen.get(index);
@@ -150,19 +186,21 @@ public final class StepReview {
         layout.setPast(true);
         layout.show(step.look());
         step.page().show();
-        controls.earlierProperty().set(true);
+        controls.earlierProperty().set(!showsVote());
         offerReplay();
         read(step.span().end(), false);
     }
 
     /// Ends a replay, and leaves an earlier step.
     public void showPresent() {
+        leaveVote();
         stopReplay();
         showLive();
         Present back = present;
         if (back != null) {
             layout.show(back.look());
             back.page().show();
+            showNewVotes();
             present = null;
             controls.earlierProperty().set(false);
             offerReplay();

@@ -2,6 +2,7 @@ package dev.vitrine.ui.lecture;
 
 import static dev.vitrine.support.text.Texts.say;
 
+import dev.vitrine.picture.words.Votes;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Phase;
 
@@ -45,6 +46,9 @@ public final class Lecture implements LectureKeys.Actions, AutoCloseable {
         /// Whether the cluster stands still for a question.
         BooleanProperty frozenProperty();
 
+        /// Whether the title of the lesson covers it.
+        BooleanProperty titleShownProperty();
+
         /// Shows only the lesson, in large letters.
         ///
         /// @param keys all keys of the lecture, for screen readers
@@ -83,6 +87,9 @@ public final class Lecture implements LectureKeys.Actions, AutoCloseable {
         cover = new LectureCover(room.frozenProperty(), this::end);
         scene.addEventFilter(MouseEvent.MOUSE_MOVED, event -> cover.offerExit(isOn()));
         LectureKeys.install(scene, this);
+        model.titleProperty()
+                .subscribe((before, title) ->
+                        room.titleShownProperty().set(isOn() && !title.isEmpty()));
         readScreens();
         Screen.getScreens().addListener(onScreens);
     }
@@ -138,6 +145,7 @@ public final class Lecture implements LectureKeys.Actions, AutoCloseable {
             cover.offerExit(false);
             cover.setDark(false);
             room.frozenProperty().set(false);
+            room.titleShownProperty().set(false);
             open.close();
             model.setLecture(false);
             room.end();
@@ -146,16 +154,20 @@ public final class Lecture implements LectureKeys.Actions, AutoCloseable {
 
     // ---- the speaker's keys --------------------------------------------------------------------
 
-    /// A dark screen first gets light again, so that the class misses nothing.
-    private boolean lightsUp() {
-        boolean wasDark = cover.darkProperty().get();
-        cover.setDark(false);
-        return wasDark;
+    /// A dark screen or a title goes away first, so that the class misses nothing.
+    private boolean uncovers() {
+        if (cover.darkProperty().get()) {
+            cover.setDark(false);
+            return true;
+        }
+        boolean wasTitle = room.titleShownProperty().get();
+        room.titleShownProperty().set(false);
+        return wasTitle;
     }
 
     @Override
     public void goOn() {
-        if (!lightsUp()) {
+        if (!uncovers()) {
             room.frozenProperty().set(false);
             room.goOn();
         }
@@ -163,7 +175,7 @@ public final class Lecture implements LectureKeys.Actions, AutoCloseable {
 
     @Override
     public void goBack() {
-        if (!lightsUp()) {
+        if (!uncovers()) {
             room.frozenProperty().set(false);
             room.goBack();
         }
@@ -171,7 +183,7 @@ public final class Lecture implements LectureKeys.Actions, AutoCloseable {
 
     @Override
     public void showAgain() {
-        if (!lightsUp()) {
+        if (!uncovers()) {
             room.frozenProperty().set(false);
             room.showAgain();
         }
@@ -203,12 +215,26 @@ public final class Lecture implements LectureKeys.Actions, AutoCloseable {
 
     @Override
     public void vote(int digit) {
-        room.vote(digit);
+        if (!room.titleShownProperty().get()) {
+            room.vote(digit);
+        }
     }
 
     @Override
     public void takeBackVote() {
         room.takeBackVote();
+    }
+
+    @Override
+    public void typeNextCount() {
+        if (!room.titleShownProperty().get()) {
+            model.typeNextCount();
+        }
+    }
+
+    @Override
+    public boolean isTypingCount() {
+        return model.isTypingCount();
     }
 
     @Override
@@ -218,7 +244,12 @@ public final class Lecture implements LectureKeys.Actions, AutoCloseable {
 
     @Override
     public void leave() {
-        if (!room.closeSheet()) {
+        if (room.closeSheet()) {
+            return;
+        }
+        if (model.isTypingCount()) {
+            model.changeVotes(Votes::endTyping);
+        } else {
             end();
         }
     }

@@ -39,6 +39,11 @@ public final class LectureKeys {
 
         void takeBackVote();
 
+        /// Lets the speaker type the votes for the first answer, or for the next one.
+        void typeNextCount();
+
+        boolean isTypingCount();
+
         void toggleKeys();
 
         /// Closes what covers the lesson, or else ends the lecture.
@@ -56,6 +61,7 @@ public final class LectureKeys {
                     new Row(english("Page Up  ←"), english("one step back")),
                     new Row("R", english("show the step again")),
                     new Row("1 … 9", english("one more vote for this answer")),
+                    new Row("V", english("type each count, then Enter")),
                     new Row(english("Backspace"), english("take back the last vote")),
                     new Row("P", english("freeze the cluster for a question")),
                     new Row("B  .", english("dark screen, or light again")),
@@ -111,7 +117,9 @@ public final class LectureKeys {
 
     private boolean key(KeyEvent event) {
         return switch (event.getCode()) {
-            case RIGHT, SPACE, ENTER -> done(actions::goOn);
+            case RIGHT, SPACE -> done(actions::goOn);
+            case ENTER -> done(actions.isTypingCount() ? actions::typeNextCount : actions::goOn);
+            case V -> done(actions::typeNextCount);
             case LEFT -> done(actions::goBack);
             case BACK_SPACE -> done(actions::takeBackVote);
             case R -> done(actions::showAgain);

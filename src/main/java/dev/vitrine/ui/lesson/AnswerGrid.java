@@ -45,7 +45,13 @@ final class AnswerGrid extends GridPane {
         setVgap(GAP);
         int longest = choices.stream().mapToInt(each -> each.text().length()).max().orElse(0);
         int fitting = longest <= SHORT_CHARS ? Math.min(choices.size(), SIDE_BY_SIDE) : 2;
-        int columns = isNarrow ? 1 : fitting;
+        // In the large letters of a vote, a few long answers are lowest with one line each.
+        boolean isList =
+                asked.votes() != null
+                        && asked.waits()
+                        && longest > SHORT_CHARS
+                        && choices.size() <= SIDE_BY_SIDE;
+        int columns = isNarrow || isList ? 1 : fitting;
         for (int i = 0; i < columns; i++) {
             ColumnConstraints column = new ColumnConstraints();
             column.setPercentWidth(100.0 / columns);
@@ -87,7 +93,11 @@ final class AnswerGrid extends GridPane {
         if (isRight) {
             answer.getStyleClass().add(LessonStyles.ANSWER_RIGHT);
         }
-        Label count = new Label(votes.of(choice.value()) + "×");
+        boolean isTyped = votes.typing() != null && votes.typing().answer() == choice.value();
+        if (isTyped) {
+            answer.getStyleClass().add(LessonStyles.ANSWER_SELECTED);
+        }
+        Label count = new Label(votes.of(choice.value()) + (isTyped ? "_" : "×"));
         count.setId(answer.getId() + "-votes");
         count.getStyleClass().add(LessonStyles.VOTES);
         count.setMinSize(Region.USE_PREF_SIZE, Region.USE_PREF_SIZE);

@@ -146,7 +146,7 @@ final class EndingPage extends VBox {
         Lesson lesson = model.lessonProperty().get();
         List<String> learnt = lesson == null ? List.of() : lesson.learnt();
         String score =
-                ending.asked() == 0
+                ending.asked() == 0 || model.lectureProperty().get()
                         ? ""
                         : " " + say("You predicted %d of %d.", ending.right(), ending.asked());
         String end = say("That was “%s”.", model.titleProperty().get()) + score;
@@ -189,7 +189,10 @@ final class EndingPage extends VBox {
     private VBox toDo(Ending ending) {
         VBox column = new VBox(GAP);
         if (!ending.missed().isEmpty()) {
-            column.getChildren().add(new MissedQuestions(ending.missed(), actions));
+            column.getChildren()
+                    .add(
+                            new MissedQuestions(
+                                    ending.missed(), model.lectureProperty().get(), actions));
         }
         // In the lesson view, the last thing to try has had a page of its own.
         List<String> variations =

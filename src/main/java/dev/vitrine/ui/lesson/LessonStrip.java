@@ -209,6 +209,10 @@ final class LessonStrip extends Strip {
                 KeptFocus.onTerm(text, welcome == null ? parts(asked, turn) : parts(welcome, turn));
         last.getChildren().setAll(welcome == null ? lastPart(asked, turn) : List.of());
         PanelParts.show(last, !last.getChildren().isEmpty());
+        getStyleClass().remove(LessonStyles.VOTING);
+        if (!isNarrow && asked != null && asked.waits() && asked.votes() != null) {
+            getStyleClass().add(LessonStyles.VOTING);
+        }
         fit();
         if (isNewQuestion && asked.choices().isEmpty()) {
             number.clear();
@@ -286,7 +290,10 @@ final class LessonStrip extends Strip {
             boolean hasVotes = asked.votes() != null && asked.votes().total() > 0;
             parts.add(hasVotes && !asked.choices().isEmpty() ? answers(asked) : verdict(asked));
         } else if (asked != null && asked.given() != null && turn != null) {
-            String said = say("You said: %s", textOf(asked));
+            String said =
+                    asked.votes() == null
+                            ? say("You said: %s", textOf(asked))
+                            : say("The class said: %s", textOf(asked));
             parts.add(line(said, LessonStyles.HINT, "you-said"));
         }
         if (!explanation.isEmpty()) {
@@ -513,6 +520,8 @@ final class LessonStrip extends Strip {
     void vote(int digit) {
         if (asksForNumber()) {
             number.appendText(Integer.toString(digit));
+        } else if (model.isTypingCount()) {
+            model.changeVotes(votes -> votes.type(digit));
         } else {
             select(digit);
         }

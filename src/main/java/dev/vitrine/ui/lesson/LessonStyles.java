@@ -32,6 +32,9 @@ public final class LessonStyles {
     static final String ANSWER_SELECTED = "v-answer-selected";
     static final String ANSWER_RIGHT = "v-answer-right";
     static final String VOTES = "v-votes";
+    static final String VOTING = "v-voting";
+    static final String TITLE_PAGE = "v-title-page";
+    static final String LESSON_TITLE = "v-title-page-name";
     static final String ANSWER_NUMBER = "v-answer-number";
     static final String MAIN = "v-main-button";
     static final String KEY_HINT = "v-key-hint";

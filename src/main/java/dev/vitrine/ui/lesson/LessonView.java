@@ -22,6 +22,7 @@ import dev.vitrine.ui.view.View;
 
 import javafx.beans.binding.Bindings;
 import javafx.beans.binding.BooleanBinding;
+import javafx.beans.property.BooleanProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Insets;
 import javafx.geometry.Pos;
@@ -187,6 +188,7 @@ public final class LessonView extends BorderPane {
     private final TrialStrip trial;
     private final CodeStrip code;
     private final EndingPage ending;
+    private final TitlePage title;
     private final ChallengeStrip challenge;
     private final ScaledDrawing stage;
     private final Button cause = PanelParts.button("");
@@ -217,7 +219,9 @@ public final class LessonView extends BorderPane {
         this.ending = new EndingPage(model, glossary, actions, false);
         this.challenge = new ChallengeStrip(model, glossary, actions);
         this.stage = new ScaledDrawing(stage);
+        this.title = new TitlePage(model);
         setId("lesson-view");
+        addTitle();
         cause.setId("cause");
         cause.getStyleClass().add(LessonStyles.CAUSE);
         cause.setWrapText(true);
@@ -284,6 +288,23 @@ public final class LessonView extends BorderPane {
         challenge.minHeightProperty().bind(heightProperty().multiply(CHALLENGE_SHARE));
         challenge.maxHeightProperty().bind(heightProperty().multiply(ENDING_SHARE));
         ending.maxHeightProperty().bind(heightProperty().multiply(ENDING_SHARE));
+    }
+
+    private void addTitle() {
+        layoutBoundsProperty().subscribe(all -> title.resize(all.getWidth(), all.getHeight()));
+        title.visibleProperty()
+                .subscribe(isShown -> {
+                    if (isShown) {
+                        getChildren().add(title);
+                    } else {
+                        getChildren().remove(title);
+                    }
+                });
+    }
+
+    /// Whether the title of the lesson covers the view.
+    public BooleanProperty titleShownProperty() {
+        return title.visibleProperty();
     }
 
     private double stripShare() {

@@ -25,14 +25,18 @@ final class MissedQuestions extends VBox {
     private final Label place = PanelParts.text("", LessonStyles.HINT);
     private int shown;
 
-    MissedQuestions(List<Missed> missed, LessonView.Actions actions) {
+    /// @param isOfClass whether the answers are the votes of a class
+    MissedQuestions(List<Missed> missed, boolean isOfClass, LessonView.Actions actions) {
         super(GAP);
         setId("missed");
         HBox heading =
                 new HBox(
                         2 * GAP,
                         PanelParts.text(
-                                say("Questions that you missed"), LessonStyles.TRY_HEADING));
+                                isOfClass
+                                        ? say("Questions that the class missed")
+                                        : say("Questions that you missed"),
+                                LessonStyles.TRY_HEADING));
         heading.setAlignment(Pos.CENTER_LEFT);
         if (missed.size() > 1) {
             heading.getChildren()
@@ -41,7 +45,7 @@ final class MissedQuestions extends VBox {
                             place,
                             turner("missed-next", "›", say("The next question"), 1));
         }
-        missed.forEach(each -> questions.getChildren().add(question(each, actions)));
+        missed.forEach(each -> questions.getChildren().add(question(each, isOfClass, actions)));
         getChildren().addAll(heading, questions);
         turn(0);
     }
@@ -65,11 +69,14 @@ final class MissedQuestions extends VBox {
         place.setText((shown + 1) + " / " + all.size());
     }
 
-    private static VBox question(Missed missed, LessonView.Actions actions) {
+    private static VBox question(Missed missed, boolean isOfClass, LessonView.Actions actions) {
         VBox lines = new VBox(GAP, PanelParts.text(missed.question(), LessonStyles.ONCE_MORE));
         if (!missed.given().isEmpty()) {
-            lines.getChildren()
-                    .add(PanelParts.text(say("You said: %s", missed.given()), LessonStyles.HINT));
+            String said =
+                    isOfClass
+                            ? say("The class said: %s", missed.given())
+                            : say("You said: %s", missed.given());
+            lines.getChildren().add(PanelParts.text(said, LessonStyles.HINT));
         }
         if (!missed.right().isEmpty()) {
             lines.getChildren()

@@ -61,6 +61,8 @@ final class ReviewControls extends HBox {
                         model.welcomeProperty(),
                         model.chapterProperty(),
                         model.stepProperty(),
+                        model.questionProperty(),
+                        model.lectureProperty(),
                         model.diagnosis().hiddenProperty(),
                         review.earlierProperty(),
                         review.replayableProperty())) {
@@ -93,7 +95,7 @@ final class ReviewControls extends HBox {
         boolean isLesson = phase == Phase.RUNNING || phase == Phase.FINISHED;
         show(this, isLesson && model.welcomeProperty().get() == null);
         boolean isHidden = model.diagnosis().isHidden();
-        boolean isFirst = model.isAtFirstStep() || isHidden;
+        boolean isFirst = (model.isAtFirstStep() && !model.isAfterVote()) || isHidden;
         if (isFirst) {
             leave(back);
         }

@@ -322,11 +322,33 @@ public final class LessonModel {
         changeVotes(Votes::withoutLast);
     }
 
-    private void changeVotes(UnaryOperator<Votes> change) {
+    /// Lets the speaker type how many students chose the first answer, or the next one.
+    public void typeNextCount() {
+        ShownQuestion asked = question.get();
+        if (asked != null) {
+            changeVotes(votes ->
+                    votes.typeNext(
+                            asked.choices().stream().map(ShownQuestion.Choice::value).toList()));
+        }
+    }
+
+    public boolean isTypingCount() {
+        ShownQuestion asked = question.get();
+        return asked != null && asked.votes() != null && asked.votes().typing() != null;
+    }
+
+    /// Whether the lecture is past the question of this step.
+    public boolean isAfterVote() {
+        ShownQuestion asked = question.get();
+        return lecture.get() && asked != null && asked.votes() != null && !asked.waits();
+    }
+
+    /// Does nothing unless a class votes.
+    public void changeVotes(UnaryOperator<Votes> change) {
         ShownQuestion asked = question.get();
         if (asked != null && asked.waits() && asked.votes() != null) {
             Votes changed = change.apply(asked.votes());
-            votesByStep.put(place(), changed);
+            votesByStep.put(place(), changed.endTyping());
             question.set(asked.with(changed));
         }
     }

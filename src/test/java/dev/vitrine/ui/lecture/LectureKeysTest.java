@@ -32,6 +32,9 @@ final class LectureKeysTest {
                             if (method.getName().equals("isOn")) {
                                 return isOn;
                             }
+                            if (method.getName().equals("isTypingCount")) {
+                                return done.contains("typeNextCount");
+                            }
                             done.add(
                                     method.getName()
                                             + (values == null ? "" : Arrays.toString(values)));
@@ -108,5 +111,13 @@ final class LectureKeysTest {
 
         assertThat(press(KeyCode.PAGE_DOWN, "", false)).isEmpty();
         assertThat(press(KeyCode.PERIOD, ".", false)).isEmpty();
+    }
+
+    @Test
+    void enterAfterACountDoesNotShowTheAnswer() {
+        press(KeyCode.V, "v", false);
+
+        assertThat(press(KeyCode.ENTER, "", false))
+                .containsExactly("typeNextCount", "typeNextCount");
     }
 }

@@ -229,4 +229,19 @@ final class EndingPageTest {
             return page;
         });
     }
+
+    @Test
+    void classGetsNoScore() {
+        LessonModel model = new LessonModel();
+        model.setLecture(true);
+        model.endingProperty().set(new Ending(1, 2, List.of(missed("")), List.of(), List.of()));
+
+        List<String> texts =
+                Fx.on(() ->
+                        page(model, new ArrayList<>()).lookupAll(".label").stream()
+                                .map(label -> ((Label) label).getText())
+                                .toList());
+
+        assertThat(texts).contains("The class said: 0").noneMatch(text -> text.contains("You "));
+    }
 }
