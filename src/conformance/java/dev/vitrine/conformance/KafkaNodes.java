@@ -18,16 +18,21 @@ import java.util.function.Consumer;
 final class KafkaNodes implements NodeFactory, AutoCloseable {
     private final Map<String, RelayedCluster> clusters = new ConcurrentHashMap<>();
     private final Path logs;
+    private final boolean relaysControllers;
 
     /// @param logs gets the output of the processes
-    KafkaNodes(Path logs) {
+    /// @param relaysControllers whether faults also hit the connections to controllers, as a cut
+    ///   must
+    KafkaNodes(Path logs, boolean relaysControllers) {
+        this.relaysControllers = relaysControllers;
         this.logs = logs;
     }
 
     @Override
     public Node create(NodeConfig config, Environment env, Consumer<Event> events) {
         RelayedCluster cluster =
-                clusters.computeIfAbsent(config.clusterId(), _ -> new RelayedCluster(events));
+                clusters.computeIfAbsent(
+                        config.clusterId(), _ -> new RelayedCluster(events, relaysControllers));
         try {
             return cluster.add(
                     new Relay(

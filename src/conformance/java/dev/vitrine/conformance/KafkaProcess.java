@@ -144,6 +144,10 @@ final class KafkaProcess {
         }
         if (node.controller()) {
             listeners.add(listener("CONTROLLER", ports.controller()));
+            all.merge(
+                    "advertised.listeners",
+                    listener("CONTROLLER", cluster.controllerPort(node.nodeId())),
+                    (others, own) -> others + "," + own);
         }
         if (!node.rack().isEmpty()) {
             all.put("broker.rack", node.rack());
@@ -160,8 +164,7 @@ final class KafkaProcess {
         all.put(
                 "controller.quorum.voters",
                 node.voters().stream()
-                        .map(each ->
-                                each.id() + "@127.0.0.1:" + cluster.ports(each.id()).controller())
+                        .map(each -> each.id() + "@127.0.0.1:" + cluster.controllerPort(each.id()))
                         .collect(Collectors.joining(",")));
         all.put("log.dirs", dataOf(node).toString());
         // Vitrine's defaults suit a cluster with fewer than three brokers.

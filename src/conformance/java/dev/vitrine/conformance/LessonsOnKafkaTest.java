@@ -145,7 +145,7 @@ final class LessonsOnKafkaTest {
                                                 ? withTimeouts(topology)
                                                 : part);
         EventHub hub = new EventHub();
-        try (KafkaNodes nodes = new KafkaNodes(folder(name));
+        try (KafkaNodes nodes = new KafkaNodes(folder(name), ObservedLesson.cuts(lesson));
                 Player player =
                         Player.open(
                                 observed,

@@ -1,5 +1,6 @@
 package dev.vitrine.conformance;
 
+import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Binding;
 import dev.vitrine.lesson.Expectation;
 import dev.vitrine.lesson.Lesson;
@@ -141,6 +142,10 @@ final class ObservedLesson {
         return isSeen(fact.condition())
                 && parts(fact.condition(), Expression.Named.class)
                         .noneMatch(each -> unseen.contains(each.name()));
+    }
+
+    static boolean cuts(Lesson lesson) {
+        return parts(lesson, Action.Break.class).anyMatch(each -> each.text().startsWith("cut"));
     }
 
     private static boolean isSeen(ParsedExpression expression) {

@@ -80,11 +80,11 @@ final class Relay implements Node {
 
     /// Leads a connection of this node's broker through Vitrine's network to another node. Any
     /// thread may call.
-    void connect(int node, Socket socket, ByteBuffer first) {
+    void connect(int node, Listener listener, Socket socket, ByteBuffer first) {
         tasks.add(() -> {
             Pipe pipe = new Pipe(socket);
             pipe.first = first;
-            pipes.put(env.transport().connect(node, Listener.BROKER), pipe);
+            pipes.put(env.transport().connect(node, listener), pipe);
         });
     }
 
@@ -94,12 +94,13 @@ final class Relay implements Node {
             if (peer instanceof Peer.Inbound inbound) {
                 boolean isOfClient = inbound.port() == PortKind.PLAIN;
                 RelayedCluster.Ports ports = cluster.ports(config.nodeId());
+                int ofNodes =
+                        inbound.listener() == Listener.CONTROLLER
+                                ? ports.controller()
+                                : ports.brokers();
                 pipes.put(
                         id,
-                        new Pipe(
-                                new Socket(
-                                        "127.0.0.1",
-                                        isOfClient ? ports.clients() : ports.brokers())));
+                        new Pipe(new Socket("127.0.0.1", isOfClient ? ports.clients() : ofNodes)));
                 pipes.get(id).isOfClient = isOfClient;
             } else {
                 env.transport().send(id, pipes.get(id).first);

@@ -4,6 +4,7 @@ import dev.vitrine.cluster.watch.NameFilter;
 import dev.vitrine.cluster.watch.Observer;
 import dev.vitrine.cluster.watch.Target;
 import dev.vitrine.cluster.watch.WatchException;
+import dev.vitrine.engine.env.Listener;
 import dev.vitrine.engine.event.Event;
 import dev.vitrine.engine.wire.Frames;
 
@@ -31,12 +32,20 @@ import java.util.stream.Collectors;
 
 /// The processes of one cluster behind their relays, and the thread that observes them.
 final class RelayedCluster implements AutoCloseable {
-    private static final Pattern BROKER = Pattern.compile("broker-(\\d+)-.*");
+    private static final Pattern BROKER =
+            Pattern.compile("(?:broker-|raft-client-)?(\\d+)(?:-.*)?");
     private static final long PAUSE_MS = 100;
 
     /// @param direct for the observer, whom no fault affects
     /// @param detour where the other brokers connect
-    record Ports(int clients, int brokers, int direct, int controller, ServerSocket detour) {}
+    /// @param controllerDetour the same for its controller
+    record Ports(
+            int clients,
+            int brokers,
+            int direct,
+            int controller,
+            ServerSocket detour,
+            ServerSocket controllerDetour) {}
 
     /// By group, from the answers to JoinGroup.
     final Map<String, Integer> generations = new ConcurrentHashMap<>();
@@ -47,8 +56,10 @@ final class RelayedCluster implements AutoCloseable {
     private final Map<Integer, Ports> ports = new ConcurrentHashMap<>();
     private final Phaser polls = new Phaser(1);
     private final Thread thread;
+    private final boolean relaysControllers;
 
-    RelayedCluster(Consumer<Event> events) {
+    RelayedCluster(Consumer<Event> events, boolean relaysControllers) {
+        this.relaysControllers = relaysControllers;
         thread = Thread.ofPlatform().daemon().start(() -> observe(events));
     }
 
@@ -61,6 +72,13 @@ final class RelayedCluster implements AutoCloseable {
         return topicNames.getOrDefault(id.toString(), "");
     }
 
+    /// Where the nodes connect to a controller.
+    int controllerPort(int node) {
+        return relaysControllers
+                ? ports(node).controllerDetour.getLocalPort()
+                : ports(node).controller;
+    }
+
     Ports ports(int node) {
         return ports.computeIfAbsent(
                 node,
@@ -68,10 +86,19 @@ final class RelayedCluster implements AutoCloseable {
                     try {
                         ServerSocket detour =
                                 new ServerSocket(0, 0, InetAddress.getByName("127.0.0.1"));
+                        ServerSocket controllerDetour =
+                                new ServerSocket(0, 0, detour.getInetAddress());
                         List<Integer> free = RealKafka.freePorts(4);
-                        Thread.startVirtualThread(() -> accept(node, detour));
+                        Thread.startVirtualThread(() -> accept(node, Listener.BROKER, detour));
+                        Thread.startVirtualThread(
+                                () -> accept(node, Listener.CONTROLLER, controllerDetour));
                         return new Ports(
-                                free.get(0), free.get(1), free.get(2), free.get(3), detour);
+                                free.get(0),
+                                free.get(1),
+                                free.get(2),
+                                free.get(3),
+                                detour,
+                                controllerDetour);
                     } catch (IOException e) {
                         throw new UncheckedIOException(e);
                     }
@@ -80,14 +107,14 @@ final class RelayedCluster implements AutoCloseable {
 
     /// The client id of a broker has its number. Its own relay takes the connection, so that the
     /// faults of their link apply.
-    private void accept(int node, ServerSocket detour) {
+    private void accept(int node, Listener listener, ServerSocket detour) {
         while (!detour.isClosed()) {
             try {
                 Socket socket = detour.accept();
                 ByteBuffer first = Relay.read(socket);
                 Matcher from = BROKER.matcher(Frames.clientIdOf(first));
                 relays.get(from.matches() ? Integer.parseInt(from.group(1)) : node)
-                        .connect(node, socket, first);
+                        .connect(node, listener, socket, first);
             } catch (IOException _) {
                 // The broker was killed, or the lesson is over.
             }
@@ -136,5 +163,6 @@ final class RelayedCluster implements AutoCloseable {
         thread.interrupt();
         polls.forceTermination();
         ports.values().forEach(each -> Utils.closeQuietly(each.detour, "a port"));
+        ports.values().forEach(each -> Utils.closeQuietly(each.controllerDetour, "a port"));
     }
 }
