@@ -52,8 +52,8 @@ final class WelcomeJourneyTest {
                     () ->
                             text(open, "#who-took-over")
                                     .equals(
-                                            "Broker 2 was silent for 1.5 s, so broker 3 now leads"
-                                                    + " orders-0."));
+                                            "Broker 2 was silent for 1.5 s, so broker 3 took"
+                                                    + " over."));
             awaitText(open, "#sentence", "Orders lost: 0. The kitchen goes on cooking.");
             assertThat(Fx.on(() -> open.window().layout().stage().drawing().elements()))
                     .extracting(DrawnElement::id)

@@ -1,5 +1,6 @@
 package dev.vitrine.ui.course;
 
+import static dev.vitrine.support.text.Texts.english;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.model.projection.finding.Finding;
@@ -12,6 +13,7 @@ import dev.vitrine.model.projection.snapshot.Snapshot.NodeState;
 import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.support.text.Message;
 
 import org.jspecify.annotations.Nullable;
 
@@ -62,9 +64,31 @@ final class WelcomeAnswer {
         return problem != null
                 ? Optional.of(
                         new Text(
-                                say(problem.evidence()),
-                                (orders(now) + " " + say(problem.advice())).strip()))
-                : News.latest(ofBrokers).map(news -> new Text(say(news.text()), orders(now)));
+                                say(asShown(problem.evidence(), now)),
+                                (orders(now) + " " + say(asShown(problem.advice(), now))).strip()))
+                : News.latest(ofBrokers)
+                        .map(news -> new Text(say(asShown(news.text(), now)), orders(now)));
+    }
+
+    /// The picture shows orders and who took over, and no name of a partition.
+    private static Message asShown(Message text, Snapshot now) {
+        if (text.template().equals(english("%s, so broker %s now leads %s"))) {
+            return Message.of(
+                    "%s, so broker %s took over", text.values().get(0), text.values().get(1));
+        }
+        return new Message(
+                text.template(),
+                text.values().stream().map(value -> shownValue(value, now)).toList());
+    }
+
+    private static Object shownValue(Object value, Snapshot now) {
+        if (value instanceof Message part) {
+            return asShown(part, now);
+        }
+        List<PartitionView> all = now.partitionsOfUsers();
+        return all.size() == 1 && all.getFirst().id().toString().equals(value)
+                ? all.getFirst().id().topic()
+                : value;
     }
 
     private void follow(Snapshot now) {
