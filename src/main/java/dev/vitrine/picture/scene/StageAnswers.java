@@ -2,6 +2,7 @@ package dev.vitrine.picture.scene;
 
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.lesson.Reference;
+import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Spot;
 import dev.vitrine.model.projection.snapshot.Snapshot.Range;
 import dev.vitrine.model.projection.snapshot.Subject;
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// What the stage shows of a question whose answer is a place.
@@ -32,6 +34,9 @@ public record StageAnswers(
         boolean waitsForOutput,
         boolean isOpen) {
     public static final StageAnswers NONE = new StageAnswers(List.of(), false, null, null, false);
+
+    /// Signs that state a rule, which is already true while the student is asked for it.
+    private static final Set<Sign> TELL_WHY = Set.of(Sign.CONTINUED, Sign.NOTE);
 
     /// For a question that is not about an output.
     public StageAnswers(
@@ -83,7 +88,9 @@ public record StageAnswers(
     boolean isGivenAwayBy(Reference reference) {
         return reference.isResult()
                 && reference.sign() != null
-                && (waitsForOutput || offered.stream().anyMatch(spot -> names(reference, spot)));
+                && (waitsForOutput
+                        || (isOpen && TELL_WHY.contains(reference.sign()))
+                        || offered.stream().anyMatch(spot -> names(reference, spot)));
     }
 
     private static boolean names(Reference reference, Spot spot) {

@@ -147,6 +147,25 @@ final class AnswerMarksTest {
         assertThat(signs(OFFSET, narrated)).hasSize(1);
     }
 
+    @Test
+    void signThatTellsWhyWaitsForAnAnswerWithoutAPlace() {
+        ShownQuestion why = ShownQuestion.of("Why?", List.of(new Choice("So.", 0, null)));
+        List<Reference> explained =
+                List.of(
+                        new Reference(
+                                "",
+                                "it",
+                                "",
+                                true,
+                                "",
+                                Sign.CONTINUED,
+                                List.of(new Target.OfThing(ORDERS)),
+                                null));
+
+        assertThat(signs(why, explained)).isEmpty();
+        assertThat(signs(why.answer(0), explained)).hasSize(1);
+    }
+
     private static Reference valueOfOffsetOne(boolean isResult) {
         List<Target> things = List.of(new Target.OfThing(ORDERS));
         return new Reference("", "it", "", isResult, "", Sign.VALUE, things, new Range(1, 2));

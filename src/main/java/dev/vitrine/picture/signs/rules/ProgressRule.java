@@ -188,9 +188,12 @@ public record ProgressRule(StageScene scene, LogRow row, ReadCells readings) {
     /// play, the ticks and the flag of many logs say enough.
     public Optional<Note> position() {
         long next = readings.next();
+        // The mark would point at one of the answers to an open question.
+        boolean isAsked = options().answers().isOpen() && !options().answers().in(id()).isEmpty();
         boolean isWanted =
                 matters()
                         && (progress().hasOwner() || !hasFlag())
+                        && !isAsked
                         && scene.chapterWants(Sign.POSITION)
                         && (options().isLesson() || scene.partitions().size() == 1);
         if (next < 0 || !(isWanted || isNamed(Sign.POSITION))) {
@@ -217,6 +220,7 @@ public record ProgressRule(StageScene scene, LogRow row, ReadCells readings) {
         boolean isWanted =
                 scene.names(Sign.CONTINUED)
                         || (scene.chapterWants(Sign.CONTINUED)
+                                && !options().answers().isOpen()
                                 && !scene.names(Sign.STATE, Sign.SKIPPED, Sign.MISSED)
                                 && !scene.isBesideThePoint(progress().group(), id()));
         return Optional.ofNullable(
