@@ -19,6 +19,7 @@ import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.shapes.TextStyle;
 import dev.vitrine.picture.shapes.Tint;
+import dev.vitrine.picture.signs.Note;
 import dev.vitrine.picture.signs.rules.RoleRule;
 
 /// A replica's role as a word: `leader` or `follower`.
@@ -35,7 +36,10 @@ record RoleWord(
         ReplicaRole role = ReplicaRole.of(node, partition);
         RoleRule rule = new RoleRule(new Replication(scene, partition));
         Term term = partition.leader() == node.id() ? Term.LEADER : Term.FOLLOWER;
-        String text = rule.hasWord(node) ? rule.role(node).forms().getFirst() : "";
+        // Only the header of a card has room for more than one word.
+        boolean isMistaken = scene.isNamedInHeader() && rule.replication().thinksItLeads(node.id());
+        Note word = rule.news(node).filter(_ -> isMistaken).orElseGet(() -> rule.role(node));
+        String text = rule.hasWord(node) ? word.forms().getFirst() : "";
         Tint accent = Tint.of(Ink.ACCENT);
         Tint card = Tint.of(Ink.CARD_BORDER);
         Shape.Dash solid = Shape.Dash.SOLID;
