@@ -2,12 +2,14 @@ package dev.vitrine.cli;
 
 import dev.vitrine.classroom.handin.ChoiceNumbers;
 import dev.vitrine.classroom.handin.ClassTable;
+import dev.vitrine.classroom.handin.FormerQuestions;
 import dev.vitrine.classroom.handin.HandIns;
 import dev.vitrine.classroom.handin.HandIns.HandIn;
 import dev.vitrine.classroom.handin.QuestionTally;
 import dev.vitrine.classroom.handin.SchoolClass;
 import dev.vitrine.classroom.handin.Student;
 import dev.vitrine.cluster.live.files.FileErrors;
+import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Quantity;
 import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.lesson.file.LessonLibrary;
@@ -31,6 +33,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -145,29 +148,48 @@ final class Answers implements Callable<Integer> {
                 sheets.stream().flatMap(each -> each.sheet().answers().stream()).toList();
         ChoiceNumbers numbers = new ChoiceNumbers();
         all.forEach(numbers::add);
-        lessons.forEach(numbers::add);
-        LessonLibrary shipped = LessonLibrary.shipped(LessonLibrary.ENGLISH);
-        all.stream()
-                .filter(answer -> !answer.hasChoice())
-                .map(AnswerSheet.Entry::lesson)
-                .distinct()
-                .flatMap(id -> shipped.find(id).stream())
-                .forEach(lesson -> addIfValid(numbers, lesson));
+        Map<String, FormerQuestions> former = new HashMap<>();
+        for (List<Lesson> languages : lessonsOf(all)) {
+            languages.forEach(numbers::add);
+            former.putIfAbsent(languages.getFirst().id(), new FormerQuestions(languages));
+        }
         SchoolClass students = new SchoolClass();
         for (HandIn each : sheets) {
             List<AnswerSheet.Entry> answers =
-                    each.sheet().answers().stream().map(numbers::complete).toList();
+                    each.sheet().answers().stream()
+                            .map(numbers::complete)
+                            .map(answer -> setApart(answer, former.get(answer.lesson())))
+                            .toList();
             students.add(each.sheet().withAnswers(answers), each.file());
         }
         return students;
     }
 
-    private static void addIfValid(ChoiceNumbers numbers, Path shipped) {
-        try {
-            numbers.add(shipped);
-        } catch (LessonFileException e) {
-            // Nobody asked for this lesson. Its answers count by their texts.
+    private static AnswerSheet.Entry setApart(
+            AnswerSheet.Entry answer, @Nullable FormerQuestions former) {
+        return former == null ? answer : former.stepOf(answer).map(answer::atStep).orElse(answer);
+    }
+
+    /// The teacher's lessons, and then the shipped ones that have answers, each in all languages.
+    private List<List<Lesson>> lessonsOf(List<AnswerSheet.Entry> answers) {
+        List<List<Lesson>> found = new ArrayList<>();
+        lessons.forEach(file -> found.add(inAllLanguages(file)));
+        LessonLibrary shipped = LessonLibrary.shipped(LessonLibrary.ENGLISH);
+        for (String id : answers.stream().map(AnswerSheet.Entry::lesson).distinct().toList()) {
+            try {
+                shipped.find(id).ifPresent(file -> found.add(inAllLanguages(file)));
+            } catch (LessonFileException e) {
+                // Nobody asked for this lesson. Its answers count by their texts.
+            }
         }
+        return found;
+    }
+
+    private static List<Lesson> inAllLanguages(Path lesson) {
+        LessonLibrary folder =
+                new LessonLibrary(
+                        lesson.toAbsolutePath().resolveSibling(""), LessonLibrary.ENGLISH);
+        return folder.languages().stream().map(each -> folder.in(each).read(lesson)).toList();
     }
 
     private static String line(String step, QuestionTally asked) {

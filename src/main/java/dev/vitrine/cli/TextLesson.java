@@ -99,7 +99,7 @@ final class TextLesson implements Audience {
     @Override
     public OptionalLong awaitAnswer(Question question) {
         wrap(INDENT + "? ", question.text());
-        if (question instanceof Question.OfChoice(String _, List<Question.Choice> choices)) {
+        if (question instanceof Question.OfChoice(String _, List<Question.Choice> choices, var _)) {
             char letter = 'a';
             for (Question.Choice choice : choices) {
                 wrap(INDENT + "  " + letter++ + ") ", choice.text());

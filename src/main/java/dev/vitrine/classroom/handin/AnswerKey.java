@@ -28,6 +28,7 @@ public final class AnswerKey {
     private static final Pattern NUMBER = Pattern.compile("-?\\d{1,18}");
 
     private final Lesson lesson;
+    private final FormerQuestions former;
     private final Supplier<Map<String, Long>> play;
 
     /// By the number of their step, each in all languages.
@@ -40,6 +41,7 @@ public final class AnswerKey {
     public AnswerKey(List<Lesson> languages, Supplier<Map<String, Long>> play) {
         this.lesson = languages.getFirst();
         this.play = play;
+        this.former = new FormerQuestions(languages);
         for (Lesson each : languages) {
             questionsOf(each)
                     .forEach((step, asked) ->
@@ -64,21 +66,26 @@ public final class AnswerKey {
 
     /// The steps that ask the question of an answer in the same words, its own step first.
     public List<String> stepsByText(Entry answer) {
-        return questions.entrySet().stream()
-                .filter(each ->
-                        each.getValue().stream()
-                                .anyMatch(asked -> reads(asked.text(), answer.question())))
-                .map(Map.Entry::getKey)
-                .sorted(Comparator.comparing(step -> !step.equals(answer.step())))
-                .toList();
+        List<String> steps =
+                questions.entrySet().stream()
+                        .filter(each ->
+                                each.getValue().stream()
+                                        .anyMatch(asked -> reads(asked.text(), answer.question())))
+                        .map(Map.Entry::getKey)
+                        .sorted(Comparator.comparing(step -> !step.equals(answer.step())))
+                        .toList();
+        return steps.isEmpty() ? former.stepOf(answer).stream().toList() : steps;
     }
 
     public boolean asksAt(String step) {
-        return questions.containsKey(step);
+        return questions.containsKey(step) || former.asksAt(step);
     }
 
     /// Whether the student's run can have had another right answer than the teacher's.
     public boolean dependsOnRun(String step) {
+        if (former.asksAt(step)) {
+            return former.dependsOnRun(step);
+        }
         return switch (at(step).getFirst()) {
             case Question.OfBroker _ -> true;
             case Question.OfNumber asked ->
@@ -90,6 +97,9 @@ public final class AnswerKey {
     /// An answer as one to the question of a step. Empty if that question has no such answer, or
     /// its right answer is not known.
     public Optional<Entry> judge(Entry answer, String step) {
+        if (former.asksAt(step)) {
+            return former.judge(answer);
+        }
         boolean isChoice = at(step).getFirst() instanceof Question.OfChoice;
         OptionalLong given = isChoice ? choice(answer, at(step)) : number(answer);
         Long right = given.isEmpty() ? null : right(step, answer.caseNumber());
@@ -148,13 +158,18 @@ public final class AnswerKey {
         if (byText.size() == 1) {
             return OptionalLong.of(byText.getFirst());
         }
-        return answer.hasChoice() && answer.choice() <= choices
+        // The number may be that of a former question, in words that the lesson does not list.
+        boolean isOfThis =
+                languages.stream()
+                        .anyMatch(each ->
+                                each.replaces().isEmpty() || reads(each.text(), answer.question()));
+        return isOfThis && answer.hasChoice() && answer.choice() <= choices
                 ? OptionalLong.of(answer.choice() - 1L)
                 : OptionalLong.empty();
     }
 
     /// Whether a text of the lesson can read like this, with values in place of its braces.
-    private static boolean reads(String written, String shown) {
+    static boolean reads(String written, String shown) {
         String text = written.replace('\t', ' ');
         StringBuilder pattern = new StringBuilder();
         int from = 0;

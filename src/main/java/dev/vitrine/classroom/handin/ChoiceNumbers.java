@@ -3,9 +3,7 @@ package dev.vitrine.classroom.handin;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.file.AnswerSheet.Entry;
-import dev.vitrine.lesson.file.LessonLibrary;
 
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,17 +22,8 @@ public final class ChoiceNumbers {
         }
     }
 
-    /// Learns the answers of a lesson, in all languages that the folder of its file has.
-    ///
-    /// @throws dev.vitrine.lesson.json.LessonFileException if one of these files has a mistake
-    public void add(Path lesson) {
-        LessonLibrary folder =
-                new LessonLibrary(
-                        lesson.toAbsolutePath().resolveSibling(""), LessonLibrary.ENGLISH);
-        folder.languages().forEach(language -> add(folder.in(language).read(lesson)));
-    }
-
-    private void add(Lesson lesson) {
+    /// Learns the answers of a lesson in one language.
+    public void add(Lesson lesson) {
         AnswerKey.questionsOf(lesson)
                 .forEach((step, question) -> {
                     if (question instanceof Question.OfChoice asked) {

@@ -47,6 +47,7 @@ public final class LessonDocument {
                     "narrate",
                     "question",
                     "answer",
+                    "reply",
                     "yourTurn",
                     "explain",
                     "tryThis",

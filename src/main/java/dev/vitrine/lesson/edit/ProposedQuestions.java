@@ -3,6 +3,7 @@ package dev.vitrine.lesson.edit;
 import static dev.vitrine.support.text.Texts.say;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
@@ -17,6 +18,7 @@ import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -146,26 +148,27 @@ public final class ProposedQuestions {
     ///
     /// @param right from 0
     public static ObjectNode written(String text, List<String> answers, int right) {
-        ObjectNode question = asking(text);
-        for (int i = 0; i < answers.size(); i++) {
-            question.withArrayProperty("choices")
-                    .addObject()
-                    .put("answer", answers.get(i))
-                    .put("rightIf", (i + 1) + " == " + (right + 1));
+        return rewritten(
+                asking(text),
+                choices -> answers.forEach(each -> choices.addObject().put("answer", each)),
+                right);
+    }
+
+    /// A [#written] question with changed choices. Each choice keeps its reply.
+    public static ObjectNode rewritten(JsonNode question, Consumer<ArrayNode> change, int right) {
+        ObjectNode copy = question.deepCopy();
+        ArrayNode choices = copy.withArrayProperty("choices");
+        change.accept(choices);
+        for (int i = 0; i < choices.size(); i++) {
+            ((ObjectNode) choices.get(i)).put("rightIf", (i + 1) + " == " + (right + 1));
         }
-        return question;
+        return copy;
     }
 
     /// The right answer of a [#written] question; -1 for any other.
     public static int rightOf(JsonNode question) {
         Matcher first = WRITTEN.matcher(question.at("/choices/0/rightIf").asText());
         int right = first.matches() ? Integer.parseInt(first.group(1)) - 1 : -1;
-        return written(
-                                question.path("question").asText(),
-                                question.findValuesAsText("answer"),
-                                right)
-                        .equals(question)
-                ? right
-                : -1;
+        return right >= 0 && rewritten(question, _ -> {}, right).equals(question) ? right : -1;
     }
 }

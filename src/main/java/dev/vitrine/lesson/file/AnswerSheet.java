@@ -163,6 +163,10 @@ public record AnswerSheet(
             return new Entry(lesson, step, question, answer, number, isRight, caseNumber);
         }
 
+        public Entry atStep(String other) {
+            return new Entry(lesson, other, question, answer, choice, isRight, caseNumber);
+        }
+
         public Entry inCase(int number) {
             return new Entry(lesson, step, question, answer, choice, isRight, number);
         }

@@ -337,7 +337,7 @@ final class LessonLinter {
     }
 
     private void checkChoices(Step step, Place place) {
-        if (!(step.question() instanceof Question.OfChoice(String _, var choices))) {
+        if (!(step.question() instanceof Question.OfChoice(String _, var choices, var _))) {
             return;
         }
         Set<ParsedExpression> conditions = new HashSet<>();

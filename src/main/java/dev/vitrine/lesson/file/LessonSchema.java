@@ -130,7 +130,23 @@ public final class LessonSchema {
                     required(
                             "rightIf",
                             CONDITION,
-                            "The answer is right if this condition is true after the step."));
+                            "The answer is right if this condition is true after the step."),
+                    field(
+                            "reply",
+                            new Prose(),
+                            "What is wrong with this idea. A student who chose it reads this with"
+                                    + " the result."));
+
+    static final ObjectSchema FORMER_QUESTION =
+            object(
+                    "formerQuestion",
+                    "a former question",
+                    required("question", new Prose(), "The question, as students have read it."),
+                    field(
+                            "answer",
+                            new Prose(),
+                            "Its right answer: the text of the choice, or the number. Leave it out"
+                                    + " if it depended on the run."));
 
     static final ObjectSchema QUESTION =
             choice(
@@ -143,6 +159,11 @@ public final class LessonSchema {
                             new Items(new Part(CHOICE), 2, CHOICES_MAX),
                             "The answers to choose from. Exactly one must be right after the"
                                     + " step."),
+                    field(
+                            "replaces",
+                            new Items(new Part(FORMER_QUESTION), 1, ITEMS_MAX),
+                            "With choices: what this step asked before, so that saved answers still"
+                                    + " count."),
                     field(
                             "number",
                             NUMBER,

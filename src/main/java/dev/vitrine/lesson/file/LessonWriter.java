@@ -353,15 +353,23 @@ public final class LessonWriter {
             }
             case Question.OfBroker(String _, ParsedExpression broker) ->
                     json.put("broker", broker.toString());
-            case Question.OfChoice(String _, var choices) ->
+            case Question.OfChoice(String _, var choices, var _) ->
                     json.parts("choices", choices, LessonWriter::write);
         }
+        json.parts(
+                "replaces",
+                question.replaces(),
+                (part, former) -> {
+                    part.put("question", former.text());
+                    part.put("answer", former.right());
+                });
     }
 
     private static void write(FieldWriter json, Question.Choice choice) {
         json.put("answer", choice.text());
         json.put("click", Objects.toString(choice.place(), Objects.toString(choice.output(), "")));
         json.put("rightIf", choice.rightIf().toString());
+        json.put("reply", choice.reply());
     }
 
     // ---- actions -------------------------------------------------------------------------------

@@ -126,6 +126,9 @@ final class StepReader {
         if (step.has("ask")) {
             all.add(step.part("ask").string("question"));
             all.addAll(step.part("ask").parts("choices", choice -> choice.string("answer")));
+            step.part("ask").parts("choices", choice -> choice).stream()
+                    .filter(choice -> choice.has("reply"))
+                    .forEach(choice -> all.add(choice.string("reply")));
         }
         all.addAll(step.parts("tryWith", control -> control.string("button")));
         return all;
@@ -212,10 +215,21 @@ final class StepReader {
     private Question question(SchemaFields fields) {
         String words = fields.text("question");
         List<Spot> offsets = places.offsets(fields);
+        if (fields.has("replaces") && !fields.has("choices")) {
+            throw fields.wrong("replaces", "\"replaces\" needs a question with \"choices\"");
+        }
         return switch (fields.chosen()) {
             case "number" -> new Question.OfNumber(words, number(fields, "number"), offsets);
             case "broker" -> new Question.OfBroker(words, number(fields, "broker"));
-            default -> new Question.OfChoice(words, fields.parts("choices", this::choice));
+            default ->
+                    new Question.OfChoice(
+                            words,
+                            fields.parts("choices", this::choice),
+                            fields.parts(
+                                    "replaces",
+                                    each ->
+                                            new Question.Former(
+                                                    each.text("question"), each.text("answer"))));
         };
     }
 
@@ -235,6 +249,7 @@ final class StepReader {
                 fields.text("answer"),
                 fields.has("click") && output == null ? places.place(fields.string("click")) : null,
                 output,
-                condition(fields, "rightIf"));
+                condition(fields, "rightIf"),
+                fields.text("reply"));
     }
 }

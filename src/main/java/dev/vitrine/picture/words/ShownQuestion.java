@@ -16,8 +16,10 @@ import org.jspecify.annotations.Nullable;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// A question and, after it is answered, its result.
 ///
@@ -39,14 +41,16 @@ public record ShownQuestion(
     /// @param thing an item of the stage that chooses this when clicked; null for none
     /// @param offset in the partition that is the thing, or [Spot#WHOLE]
     /// @param output a value in the output of a command that chooses this; null for none
+    /// @param reply what is wrong with this idea; null for none
     public record Choice(
             String text,
             long value,
             @Nullable Subject thing,
             long offset,
-            @Nullable OutputSpot output) {
+            @Nullable OutputSpot output,
+            @Nullable String reply) {
         public Choice(String text, long value, @Nullable Subject thing) {
-            this(text, value, thing, Spot.WHOLE, null);
+            this(text, value, thing, Spot.WHOLE, null, null);
         }
 
         /// Whether a click on this item, or on a part of it, chooses this. A replica does not
@@ -83,7 +87,7 @@ public record ShownQuestion(
     public static ShownQuestion of(Question question, Snapshot cluster) {
         List<Choice> choices =
                 switch (question) {
-                    case Question.OfChoice(String _, var offered) ->
+                    case Question.OfChoice(String _, var offered, var _) ->
                             IntStream.range(0, offered.size())
                                     .mapToObj(i -> choice(offered.get(i), i))
                                     .toList();
@@ -101,9 +105,10 @@ public record ShownQuestion(
 
     private static Choice choice(Question.Choice offered, int index) {
         Spot spot = offered.place() == null ? null : offered.place().spot();
+        String reply = offered.reply().isEmpty() ? null : offered.reply();
         return spot == null
-                ? new Choice(offered.text(), index, null, Spot.WHOLE, offered.output())
-                : new Choice(offered.text(), index, spot.thing(), spot.offset(), null);
+                ? new Choice(offered.text(), index, null, Spot.WHOLE, offered.output(), reply)
+                : new Choice(offered.text(), index, spot.thing(), spot.offset(), null, reply);
     }
 
     /// The places on the stage that the student can click, by the answer that they give.
@@ -191,11 +196,26 @@ public record ShownQuestion(
 
     /// What the student reads when the right answer is known.
     public String verdict() {
+        if (!reply().isEmpty()) {
+            return say("Not quite. %s Right answer: %s", reply(), because);
+        }
         return say(
                 given == null
                         ? "The right answer: %s"
                         : isRight() ? "Right: %s" : "Not quite. Right answer: %s",
                 because);
+    }
+
+    /// What is wrong with the given answer. Empty unless it is known to be wrong.
+    public String reply() {
+        if (given == null || right == null || isRight()) {
+            return "";
+        }
+        return choices.stream()
+                .filter(choice -> Objects.equals(given, choice.value))
+                .flatMap(choice -> Stream.ofNullable(choice.reply))
+                .findFirst()
+                .orElse("");
     }
 
     public boolean isRight() {

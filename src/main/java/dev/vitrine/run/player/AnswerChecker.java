@@ -18,7 +18,7 @@ public final class AnswerChecker {
     /// @throws LessonFailedException if there is not exactly one right answer
     static AnswerResult of(Question question, OptionalLong given, ExpressionEvaluator evaluator) {
         return switch (question) {
-            case Question.OfChoice(String words, List<Question.Choice> choices) -> {
+            case Question.OfChoice(String words, List<Question.Choice> choices, var _) -> {
                 List<Integer> right = new ArrayList<>();
                 for (int place = 0; place < choices.size(); place++) {
                     if (evaluator.holds(choices.get(place).rightIf().expression())) {
@@ -47,7 +47,7 @@ public final class AnswerChecker {
     /// @param right the index of the choice, the number or the broker
     public static String text(Question question, long right) {
         return switch (question) {
-            case Question.OfChoice(String _, var choices) -> choices.get((int) right).text();
+            case Question.OfChoice(String _, var choices, var _) -> choices.get((int) right).text();
             case Question.OfNumber _ -> Long.toString(right);
             case Question.OfBroker _ -> "broker " + right;
         };

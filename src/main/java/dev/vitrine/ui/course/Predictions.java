@@ -68,9 +68,23 @@ final class Predictions {
     void addEarlier(AnswerSheet.Entry answer, AnswerResult result, String repeat) {
         asked++;
         if (!answer.isRight()) {
-            String right = result.question() instanceof Question.OfBroker ? "" : result.text();
-            missed.add(new Missed(answer.question(), answer.answer(), right, repeat));
+            missed.add(
+                    new Missed(
+                            answer.question(), answer.answer(), rightOf(answer, result), repeat));
         }
+    }
+
+    /// Empty if this run cannot tell it.
+    private static String rightOf(AnswerSheet.Entry earlier, AnswerResult result) {
+        Question asked = result.question();
+        if (asked.replaces().isEmpty() || asked.text().equals(earlier.question())) {
+            return asked instanceof Question.OfBroker ? "" : result.text();
+        }
+        return asked.replaces().stream()
+                .filter(each -> each.text().equals(earlier.question()))
+                .map(Question.Former::right)
+                .findFirst()
+                .orElse("");
     }
 
     /// What the student has achieved.
@@ -135,7 +149,7 @@ final class Predictions {
         }
         long given = result.given().getAsLong();
         return switch (result.question()) {
-            case Question.OfChoice(String _, var choices) -> choices.get((int) given).text();
+            case Question.OfChoice(String _, var choices, var _) -> choices.get((int) given).text();
             case Question.OfBroker _ -> say("Broker %d", given);
             case Question.OfNumber _ -> Long.toString(given);
         };

@@ -3,6 +3,7 @@ package dev.vitrine.ui.edit;
 import static dev.vitrine.support.text.Texts.say;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 
 import dev.vitrine.lesson.edit.LessonDocument;
 import dev.vitrine.lesson.edit.ProposedQuestions;
@@ -23,7 +24,6 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -72,11 +72,21 @@ final class QuestionFields extends VBox {
             HBox line = line(choices.get(i) + "/answer", say("Choice %s", i + 1));
             line.getChildren().getFirst().setId("edit-answer-" + (i + 1));
             line.getChildren().addFirst(new Label(Integer.toString(i + 1)));
+            line.getChildren().add(reply(choices.get(i), i + 1));
             if (right >= 0) {
                 addControls(line, i, right, group);
             }
             getChildren().add(line);
         }
+    }
+
+    private TextInputControl reply(String choice, int number) {
+        TextInputControl field = rows.apply(choice + "/reply").field();
+        field.setId("edit-reply-" + number);
+        field.setPromptText(say("Reply, if choice %s is wrong", number));
+        field.setAccessibleText(field.getPromptText());
+        HBox.setHgrow(field, Priority.ALWAYS);
+        return field;
     }
 
     private HBox line(String text, String name, Node... beside) {
@@ -107,7 +117,9 @@ final class QuestionFields extends VBox {
                         say("Add a choice"),
                         () ->
                                 rewrite(
-                                        all -> all.add(index + 1, say("Choice %s", count + 1)),
+                                        all ->
+                                                all.insertObject(index + 1)
+                                                        .put("answer", say("Choice %s", count + 1)),
                                         right > index ? right + 1 : right));
         add.setDisable(count == LessonSchema.CHOICES_MAX);
         Button remove =
@@ -127,10 +139,8 @@ final class QuestionFields extends VBox {
         return button;
     }
 
-    private void rewrite(Consumer<List<String>> change, int right) {
-        List<String> answers = new ArrayList<>(question().findValuesAsText("answer"));
-        change.accept(answers);
-        ask(ProposedQuestions.written(question().path("question").asText(), answers, right));
+    private void rewrite(Consumer<ArrayNode> change, int right) {
+        ask(ProposedQuestions.rewritten(question(), change, right));
     }
 
     private void ask(JsonNode question) {

@@ -131,6 +131,7 @@ public final class HandoutPage {
         html.text("p", step.question().right(), "class", "right")
                 .lines(step.commands())
                 .text("p", step.explanation());
+        step.question().replies().forEach(reply -> html.text("p", reply));
         sheet.figure(step.after());
     }
 

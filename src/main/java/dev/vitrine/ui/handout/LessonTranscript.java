@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 
 /// Writes down what a student of a lesson reads and sees, while the lesson is played without a
 /// window. Nobody answers the questions.
@@ -136,7 +137,7 @@ public final class LessonTranscript implements Audience {
     public void onVerdict(AnswerResult verdict) {
         Question asked = verdict.question();
         List<String> choices =
-                asked instanceof Question.OfChoice(String _, var offered)
+                asked instanceof Question.OfChoice(String _, var offered, var _)
                         ? offered.stream().map(Question.Choice::text).toList()
                         : List.of();
         String right =
@@ -146,7 +147,20 @@ public final class LessonTranscript implements Audience {
                             (char) ('a' + verdict.right()) + ". " + verdict.text();
                     case Question.OfNumber _ -> verdict.text();
                 };
-        question = new Asked(asked.text(), choices, right);
+        question = new Asked(asked.text(), choices, right, replies(verdict));
+    }
+
+    private static List<String> replies(AnswerResult verdict) {
+        if (!(verdict.question() instanceof Question.OfChoice asked)) {
+            return List.of();
+        }
+        return IntStream.range(0, asked.choices().size())
+                .filter(i -> i != verdict.right() && !asked.choices().get(i).reply().isEmpty())
+                .mapToObj(i ->
+                        say(
+                                "Not %s: %s",
+                                Character.toString('a' + i), asked.choices().get(i).reply()))
+                .toList();
     }
 
     @Override

@@ -32,8 +32,13 @@ record PlayedStep(
     /// @param text empty if the step asks nothing
     /// @param choices empty if the answer is a number or a broker
     /// @param right the answer; a choice with its letter
-    record Asked(String text, List<String> choices, String right) {
+    /// @param replies to the wrong choices, each with its letter
+    record Asked(String text, List<String> choices, String right, List<String> replies) {
         static final Asked NOTHING = new Asked("", List.of(), "");
+
+        Asked(String text, List<String> choices, String right) {
+            this(text, choices, right, List.of());
+        }
 
         boolean isQuestion() {
             return !text.isEmpty();

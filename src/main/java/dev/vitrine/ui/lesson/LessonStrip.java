@@ -289,6 +289,9 @@ final class LessonStrip extends Strip {
         if (asked != null && asked.right() != null) {
             boolean hasVotes = asked.votes() != null && asked.votes().total() > 0;
             parts.add(hasVotes && !asked.choices().isEmpty() ? answers(asked) : verdict(asked));
+            if (hasVotes && !asked.reply().isEmpty()) {
+                parts.add(line(asked.reply(), LessonStyles.WRONG, "reply"));
+            }
         } else if (asked != null && asked.given() != null && turn != null) {
             String said =
                     asked.votes() == null

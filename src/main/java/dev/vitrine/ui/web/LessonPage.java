@@ -147,7 +147,8 @@ public final class LessonPage {
     private static Set<Long> answers(ShownQuestion asked) {
         Set<Long> answers = new LinkedHashSet<>(asked.spots().keySet());
         asked.choices().stream()
-                .filter(each -> each.output() != null)
+                .filter(each ->
+                        each.output() != null || (asked.right() != null && each.reply() != null))
                 .forEach(each -> answers.add(each.value()));
         if (asked.right() != null) {
             answers.add(asked.right());

@@ -70,9 +70,9 @@ export class Lesson {
     this.#enter(this.#addressed(), false)
   }
 
-  // Of the answers in this tab, which a reload must not lose.
+  // Of the answers in this tab, which a reload must not lose. A page with other questions has another key.
   get #key () {
-    return `vitrine-answers:${location.pathname}`
+    return `vitrine-answers:${location.pathname}:${Object.values(this.data.questions).map(each => each.text).join()}`
   }
 
   // The place that the address names: a moment such as #2.3-ask, the first one of #step-2.3, or #done.
