@@ -104,12 +104,13 @@ class ConformancePageTest {
                 | `noisy-neighbour` | 1 | 7 |
                 | `numbered-batches` | 8 | 3 |
                 | `epochs`, `fenced-producer`, `lag-grows`, `lost-answer`, `nearest-replica`, `racks` | 43 | 6 |
-                | the other 44 | 416 | 0 |
+                | the other 45 | 424 | 0 |
 
                 - A fact is not checked if it needs what the observer cannot see, such as a throttle or a revocation.
                 - Values come from polls. So `now` may be three seconds late, a wait gets 20 seconds more, and
                   `always` and `never` see only the polled states. Answers to SyncGroup wait for a poll.
                 - Sessions, elections and lagging replicas get longer timeouts, because several JVMs share the cores.
+                - In a lesson that cuts the network, the connections to the controllers pass the relays, too.
                 - Questions, challenges and exercises are left out. So are `two-teams` and `share-group`, which need
                   logins and the state of a share group. A diagnosis plays one case.
 

@@ -327,4 +327,44 @@ final class AnswersTest {
 
         assertThat(out.toString()).contains("most common wrong answer: None of them. (3)");
     }
+
+    @Test
+    void answersToAReplacedQuestionHaveALineOfTheirOwn() throws IOException {
+        String old = "Where does Ann's second order go?";
+        String now = "Why does her second order go there, too?";
+        String ann =
+                sheet(
+                        "Ann",
+                        new Entry(
+                                "same-key",
+                                "1.3",
+                                old,
+                                "To partition 2, like her first one.",
+                                1,
+                                true));
+        String ben =
+                sheet(
+                        "Ben",
+                        new Entry(
+                                "same-key",
+                                "1.3",
+                                "Wohin geht Anns zweite Bestellung?",
+                                "In Partition 2, wie ihre erste.",
+                                true));
+        String cem =
+                sheet(
+                        "Cem",
+                        new Entry(
+                                "same-key",
+                                "1.3",
+                                now,
+                                "The same key gives the same number.",
+                                2,
+                                true));
+
+        assertThat(answers(ann, ben, cem)).as(err.toString()).isZero();
+
+        assertThat(out.toString().lines())
+                .endsWith("  1.3     1 of 1   " + now, "  1.3 old   2 of 2   " + old);
+    }
 }

@@ -98,7 +98,9 @@ final class StoredPagesTest {
         assertThat(Pattern.compile(">Ann</text>").matcher(page).results().count())
                 .as("the first order, on three brokers in several pictures")
                 .isGreaterThanOrEqualTo(3 * 4);
-        assertThat(page).contains(">leader</text>").isEqualTo(handout("kill-the-leader", "en"));
+        assertThat(page)
+                .contains(">leader</text>", "Not c: A follower keeps the whole log")
+                .isEqualTo(handout("kill-the-leader", "en"));
     }
 
     @Test
@@ -116,6 +118,10 @@ final class StoredPagesTest {
                         file, filming.page().write(handout.page().get(), CourseLinks.NONE));
             }
             String page = Browser.unpacked(file);
+            assertThat(page)
+                    .contains(
+                            "Not quite. Kafka compares no speeds",
+                            "Not quite. A follower keeps the whole log");
 
             assertThat(
                             Stream.concat(

@@ -61,8 +61,8 @@ final class CourseTest {
         Question question = step.question();
         if (question != null) {
             texts.add(question.text());
-            if (question instanceof Question.OfChoice(String _, var choices)) {
-                choices.forEach(choice -> texts.add(choice.text()));
+            if (question instanceof Question.OfChoice(String _, var choices, var _)) {
+                choices.forEach(choice -> texts.addAll(List.of(choice.text(), choice.reply())));
             }
         }
         texts.add(step.explanation());

@@ -3,6 +3,7 @@ package dev.vitrine.lesson;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 
 import dev.vitrine.lesson.file.LessonLibrary;
@@ -55,7 +56,8 @@ final class QuestionsTest {
                     assertThat(told.question() == null || !told.explanation().isEmpty())
                             .as("%s %d.%d says why", lesson.id(), chapter, step)
                             .isTrue();
-                    if (told.question() instanceof Question.OfChoice(String _, var choices)) {
+                    if (told.question()
+                            instanceof Question.OfChoice(String _, var choices, var _)) {
                         List<String> answers = choices.stream().map(Question.Choice::text).toList();
                         String words = right.get(lesson.id()).get(chapter + "." + step);
                         assertThat(answers).contains(words);
@@ -86,5 +88,29 @@ final class QuestionsTest {
 
         assertThat(all.stream().filter(Asked::rightIsLongest)).hasSizeLessThan(all.size() / 2);
         assertThat(all.stream().filter(Asked::rightIsShortest)).hasSizeLessThan(all.size() / 2);
+    }
+
+    @Test
+    void eachLessonOfTheFirstStepsAsksWhyAndRepliesToItsWrongChoices() throws IOException {
+        JsonNode right = new ObjectMapper().readTree(ANSWERS.toFile());
+        LessonLibrary shipped = new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH);
+        for (String id : shipped.course().parts().getFirst().lessons()) {
+            if (id.startsWith("test-")) {
+                continue;
+            }
+            List<String> answers = right.get(id).valueStream().map(JsonNode::asText).toList();
+            assertThat(shipped.read(shipped.find(id).orElseThrow()).allSteps())
+                    .as(id)
+                    .extracting(Lesson.Step::question)
+                    .filteredOn(asked -> asked != null && asked.text().startsWith("Why "))
+                    .singleElement()
+                    .isInstanceOfSatisfying(
+                            Question.OfChoice.class,
+                            asked ->
+                                    assertThat(asked.choices())
+                                            .allMatch(each ->
+                                                    each.reply().isEmpty()
+                                                            == answers.contains(each.text())));
+        }
     }
 }

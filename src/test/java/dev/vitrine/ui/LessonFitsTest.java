@@ -10,6 +10,9 @@ import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.picture.shapes.TextStyle;
+    }
+
+import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.picture.words.ShownQuestion;
 import dev.vitrine.picture.words.ShownQuestion.Choice;
 import dev.vitrine.run.player.Turn;
@@ -192,6 +195,7 @@ final class LessonFitsTest {
                 if (question != null) {
                     model.ask(question(question));
                     find(where, width, height, found);
+                    findReplies(step, where, width, height, found);
                     if (model.lectureProperty().get()) {
                         findSmallQuestion(where, height, found);
                         findResult(step, where, width, height, found);
@@ -311,13 +315,35 @@ final class LessonFitsTest {
         return ((Labeled) text).getFont().getSize() * text.getLocalToSceneTransform().getMyy();
     }
 
+    /// Each reply, beside the choice that has none.
+    private static void findReplies(
+            Step step, String where, double width, double height, List<String> found) {
+        LessonModel model = window.lesson();
+        ShownQuestion asked = model.questionProperty().get();
+        for (Choice wrong : asked.choices()) {
+            if (wrong.reply() != null) {
+                Choice right =
+                        asked.choices().stream()
+                                .filter(each -> each.reply() == null)
+                                .findFirst()
+                                .orElseThrow();
+                model.questionProperty()
+                        .set(asked.answer(wrong.value()).reveal(right.value(), right.text()));
+                model.explanationProperty().set(step.explanation());
+                find(where, width, height, found);
+            }
+        }
+        model.explanationProperty().set("");
+        model.questionProperty().set(asked);
+    }
+
     /// After the vote of a class.
     private static void findResult(
             Step step, String where, double width, double height, List<String> found) {
         LessonModel model = window.lesson();
         model.choose(0);
         ShownQuestion voted = model.questionProperty().get();
-        model.questionProperty().set(voted.endVote().reveal(0, "the first one"));
+        model.questionProperty().set(voted.endVote().reveal(1, "the second one"));
         model.explanationProperty().set(step.explanation());
         find(where, width, height, found);
         model.explanationProperty().set("");
@@ -326,10 +352,7 @@ final class LessonFitsTest {
     private static ShownQuestion question(Question question) {
         List<Choice> choices =
                 switch (question) {
-                    case Question.OfChoice of ->
-                            IntStream.range(0, of.choices().size())
-                                    .mapToObj(i -> new Choice(of.choices().get(i).text(), i, null))
-                                    .toList();
+                    case Question.OfChoice of -> ShownQuestion.of(of, Snapshot.EMPTY).choices();
                     case Question.OfBroker _ ->
                             IntStream.rangeClosed(1, 3)
                                     .mapToObj(id -> new Choice("Broker " + id, id, null))
