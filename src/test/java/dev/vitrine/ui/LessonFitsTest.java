@@ -10,8 +10,6 @@ import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.picture.shapes.TextStyle;
-    }
-
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.picture.words.ShownQuestion;
 import dev.vitrine.picture.words.ShownQuestion.Choice;
