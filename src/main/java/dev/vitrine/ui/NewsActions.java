@@ -111,7 +111,20 @@ final class NewsActions implements NewsBar.Actions {
         }
         String action = remedy == null ? "" : remedy.text();
         pastFrame.setVisible(!time.isEmpty() && !view.travel().isOver());
-        if (start != null) {
+        if (lessons.puzzle().isUntouched()) {
+            bar.showOthers(0);
+            bar.show(
+                    new NewsBar.State(
+                            time,
+                            say("Nothing is broken yet."),
+                            say(
+                                    "Right-click a broker, a client or the name of the topic to see"
+                                            + " what you can do."),
+                            false,
+                            false,
+                            "",
+                            ""));
+        } else if (start != null) {
             bar.show(
                     new NewsBar.State(
                             time,

@@ -14,7 +14,6 @@ import dev.vitrine.ui.panel.MetricRow;
 import dev.vitrine.ui.panel.SidesControls;
 import dev.vitrine.ui.run.RunView;
 
-import javafx.beans.binding.Bindings;
 import javafx.beans.value.ObservableBooleanValue;
 import javafx.geometry.Insets;
 import javafx.geometry.Pos;
@@ -77,13 +76,13 @@ final class Panels {
     private boolean isDocked;
 
     /// @param hasLesson whether a lesson is played
-    /// @param isWelcome whether that lesson is the first screen
+    /// @param teaches the same with puzzles, and without the first screen
     Panels(
             WindowPreferences preferences,
             Appearance appearance,
             RunView view,
             ObservableBooleanValue hasLesson,
-            ObservableBooleanValue isWelcome,
+            ObservableBooleanValue teaches,
             Region lesson,
             InspectorPanel inspector,
             RecordBrowser records,
@@ -99,7 +98,7 @@ final class Panels {
         drawer = tabs.drawer();
         metrics = new MetricRow(tabs::askWhy, () -> tabs.open("charts"));
         metrics.setVisible(preferences.isOpen(METRICS));
-        zoom = new StageChoice(view, preferences, Bindings.and(hasLesson, Bindings.not(isWelcome)));
+        zoom = new StageChoice(view, preferences, teaches);
         sides.visibleProperty().bind(view.showsSidesProperty());
         folds.put(Side.LEFT, new CollapsiblePane(Side.LEFT, english("Hide the lesson"), lesson));
         folds.put(

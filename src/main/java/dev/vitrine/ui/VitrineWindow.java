@@ -3,6 +3,7 @@ package dev.vitrine.ui;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.picture.scene.StageOptions;
 import dev.vitrine.support.failure.FailureLog;
 import dev.vitrine.support.text.Language;
 import dev.vitrine.support.text.Texts;
@@ -278,7 +279,10 @@ public final class VitrineWindow implements AutoCloseable {
                         appearance,
                         view,
                         lesson.phaseProperty().isNotEqualTo(Phase.IDLE),
-                        lesson.welcomeProperty().isNotNull(),
+                        lesson.phaseProperty()
+                                .isNotEqualTo(Phase.IDLE)
+                                .and(lesson.welcomeProperty().isNull())
+                                .or(lesson.puzzle().lessonProperty().isNotNull()),
                         sidebar,
                         inspector,
                         records,
@@ -360,6 +364,14 @@ public final class VitrineWindow implements AutoCloseable {
         StageClicks clicks = new StageClicks(view.stage(), bar, panels, records, stageMenu);
         view.layout().setOnPress(clicks::press);
         layout.shareHuesWith(view.layout());
+        lesson.puzzle()
+                .lessonProperty()
+                .subscribe((_, puzzle) ->
+                        view.layout()
+                                .setOptions(
+                                        puzzle == null
+                                                ? StageOptions.EXPLORE
+                                                : StageOptions.ofPuzzle(puzzle)));
         view.flow().setOnPress(clicks::press);
         FreePlaySides sides = new FreePlaySides(forks, view, lessons, popovers);
         timeBar.onSides(() -> sides.choose(bar.clusterMenu()));

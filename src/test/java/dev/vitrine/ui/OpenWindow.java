@@ -93,7 +93,7 @@ final class OpenWindow implements AutoCloseable {
         opened.startFromCourse(id);
         Await.until(
                 "the lesson " + id,
-                () -> {
+                () -> open.window.lesson().puzzle().isShown() || {
                     Lesson played = opened.window.lesson().lessonProperty().get();
                     return played != null && played.id().equals(id);
                 });
@@ -231,7 +231,9 @@ final class OpenWindow implements AutoCloseable {
     /// Clicks a lesson's card on the page of the course.
     void startFromCourse(String id) {
         click("#lesson-" + id);
-        Await.until("the lesson view", () -> window.layout().isShown());
+        Await.until(
+                "the lesson view",
+                () -> window.layout().isShown() || window.lesson().puzzle().isShown());
     }
 
     /// Waits until a control is shown and enabled, scrolls to it, and clicks it. For an item it

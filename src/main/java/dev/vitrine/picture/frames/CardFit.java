@@ -57,8 +57,10 @@ public record CardFit(
     boolean suitsGrid() {
         int partitions = scene.rowsOfChapter();
         if (!scene.options().isLesson()) {
+            // Only the grid has the menu of a topic, and the handles of the network.
             return scene.opened() == null
                     && (partitions != 1
+                            || scene.options().isPuzzle()
                             || scene.snapshot().isWatched()
                             || scene.brokers().size() >= MANY_BROKERS);
         }

@@ -2,6 +2,8 @@ package dev.vitrine.picture.scene;
 
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.lesson.Action;
+import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.PuzzleLessons;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.ShownNames;
 import dev.vitrine.lesson.Sign;
@@ -88,6 +90,26 @@ public record StageOptions(
             @Nullable Reference lit,
             StageAnswers answers) {
         this(isLesson, terms, turn, actions, references, lit, answers, ShownNames.NONE);
+    }
+
+    /// A puzzle has the controls of free play, and only the labels that its students know.
+    public static StageOptions ofPuzzle(Lesson puzzle) {
+        Set<Term> terms = EnumSet.allOf(Term.class);
+        if (puzzle.knows() != null) {
+            terms.retainAll(puzzle.knows());
+        }
+        // The student must see the settings that the puzzle is about.
+        new PuzzleLessons(puzzle)
+                .puzzle()
+                .prevention()
+                .mayChange()
+                .forEach(each -> Term.called(each.setting()).ifPresent(terms::add));
+        terms.removeAll(BESIDE_LESSONS);
+        return new StageOptions(false, terms, List.of());
+    }
+
+    public boolean isPuzzle() {
+        return !isLesson && !showsAll();
     }
 
     /// What the stage calls a client or a group.

@@ -142,13 +142,9 @@ public final class PuzzleBar extends VBox {
                             ? say("There is another way. Can you find it?")
                             : "";
             case SOLVING -> {
-                if (state.moves().isEmpty()) {
-                    yield say(
-                            "You have %s {move|moves}. Right-click anything to see what you can"
-                                    + " do.",
-                            left);
-                }
-                if (state.seconds() >= SECONDS_MIN && state.seconds() < seconds) {
+                if (!state.history().isEmpty()
+                        && state.seconds() >= SECONDS_MIN
+                        && state.seconds() < seconds) {
                     yield say("Does it last? %s of %s s", state.seconds(), seconds);
                 }
                 yield left > 0

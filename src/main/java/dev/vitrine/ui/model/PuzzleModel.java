@@ -38,6 +38,10 @@ public final class PuzzleModel {
         return lesson.get() != null;
     }
 
+    public boolean isUntouched() {
+        return isShown() && state.get().history().isEmpty();
+    }
+
     public boolean isWon() {
         return isShown() && state.get().phase() == PuzzleAttempt.Phase.WON;
     }

@@ -48,6 +48,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// A hurried live cluster with clients of the app and from outside. Those from outside are Kafka's
@@ -85,9 +86,13 @@ final class FreePlay implements AutoCloseable {
     }
 
     FreePlay(ClusterConfig config) {
+        this(hub -> LiveRun.start(config, TIMINGS, hub));
+    }
+
+    FreePlay(Function<EventHub, LiveRun> start) {
         EventHub hub = new EventHub();
         events = hub.open(EVENTS_MAX);
-        run = LiveRun.start(config, TIMINGS, hub);
+        run = start.apply(hub);
         run.cluster().awaitReady(Duration.ofMinutes(2));
         outside =
                 new Workload(run.cluster()::bootstrap, run.cluster().clientClock(), ofOutside::add);
