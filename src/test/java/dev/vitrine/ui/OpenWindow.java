@@ -1,5 +1,6 @@
 package dev.vitrine.ui;
 
+import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.model.projection.snapshot.Snapshot;
@@ -93,8 +94,12 @@ final class OpenWindow implements AutoCloseable {
         opened.startFromCourse(id);
         Await.until(
                 "the lesson " + id,
-                () -> open.window.lesson().puzzle().isShown() || {
-                    Lesson played = opened.window.lesson().lessonProperty().get();
+                () -> {
+                    LessonModel model = opened.window.lesson();
+                    Lesson played =
+                            model.puzzle().isShown()
+                                    ? model.puzzle().lessonProperty().get()
+                                    : model.lessonProperty().get();
                     return played != null && played.id().equals(id);
                 });
         return opened;
