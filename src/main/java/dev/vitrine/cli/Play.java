@@ -1,5 +1,6 @@
 package dev.vitrine.cli;
 
+import dev.vitrine.lesson.PuzzleLessons;
 import dev.vitrine.cluster.live.EventHub;
 import dev.vitrine.cluster.live.files.FilePermissions;
 import dev.vitrine.lesson.FactResult;
@@ -92,8 +93,7 @@ final class Play implements Callable<Integer> {
             names = "--solution",
             paramLabel = "FILE",
             description =
-                    "Without a window: test a challenge with the settings of this JSON file."
-                            + " Default: the solution of the challenge.")
+                    "Without a window: test a challenge, or the first solution of a puzzle, with the" + " settings of this JSON file. Default: the lesson's own solution.")
     private @Nullable Path solution;
 
     @Option(
@@ -136,6 +136,7 @@ final class Play implements Callable<Integer> {
             return 0;
         }
         CommandException.checkRange("--patience", patience, 1, PATIENCE_MAX);
+if (solution != null && parsed.isPuzzle()) { PuzzleLessons of = new PuzzleLessons(parsed); parsed = of.prevention(of.puzzle().solutions().getFirst()); }
         PrintWriter out = spec.commandLine().getOut();
         TextLesson text = new TextLesson(out, solution == null ? null : solution(parsed, solution));
         KeptPictures kept = pictures.kept();
@@ -145,6 +146,7 @@ final class Play implements Callable<Integer> {
                 pictures.areWanted() || checksReferences
                         ? playAndDraw(parsed, text, kept, checksReferences ? drawn : null)
                         : play(parsed, text);
+if (parsed.isPuzzle() && (check || report != null)) { outcome = playOtherChecks(parsed, outcome, text); }
         Report results =
                 new Report(
                         outcome,
@@ -171,7 +173,20 @@ final class Play implements Callable<Integer> {
         }
     }
 
-    /// A server may lack the libraries that JavaFX needs for text. Its facts are still checked.
+    /// @param first the outcome of the puzzle's first solution
+private Outcome playOtherChecks(Lesson puzzle, Outcome first, TextLesson text) throws InterruptedException {
+ List<Lesson> checks = new PuzzleLessons(puzzle).checks();
+ Outcome all = first;
+ for (int i = 1; i < checks.size(); i++) {
+  String name = PuzzleLessons.nameOfCheck(i);
+  spec.commandLine().getOut().printf("%nNext: %s%n", name);
+  all = all.and(name, play(checks.get(i), text));
+ }
+ spec.commandLine().getOut().printf("%nAll solutions and remedies: %d of %s held.%n", all.facts().size() - all.wrong().size(), Quantity.of(all.facts().size(), "fact"));
+ return all;
+}
+
+/// A server may lack the libraries that JavaFX needs for text. Its facts are still checked.
     private boolean canDraw() {
         Optional<String> why = HeadlessDrawing.whyImpossible();
         why.ifPresent(reason ->

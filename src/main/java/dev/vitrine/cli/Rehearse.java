@@ -1,5 +1,6 @@
 package dev.vitrine.cli;
 
+import dev.vitrine.lesson.PuzzleLessons;
 import dev.vitrine.lesson.Diagnosis;
 import dev.vitrine.lesson.FactResult;
 import dev.vitrine.lesson.Lesson;
@@ -123,8 +124,21 @@ final class Rehearse implements Callable<Integer> {
     }
 
     private boolean rehearse(List<Lesson> read, Rehearsal rehearsal) throws InterruptedException {
-        Map<Lesson, List<Future<Outcome>>> all = new LinkedHashMap<>();
-        for (Lesson lesson : read) {
+        List<Runs> all = new ArrayList<>();
+for (Lesson lesson : read) {
+ if (lesson.isPuzzle()) {
+  List<Lesson> checks = new PuzzleLessons(lesson).checks();
+  for (int i = 0; i < checks.size(); i++) { all.add(start(lesson.id() + ", " + PuzzleLessons.nameOfCheck(i), checks.get(i), rehearsal)); }
+ } else { all.add(start(lesson.id(), lesson, rehearsal)); }
+}
+boolean held = true;
+for (Runs each : all) { held &= print(each.name(), each.lesson(), each.outcomes()); }
+return held;
+}
+
+private record Runs(String name, Lesson lesson, List<Future<Outcome>> outcomes) {}
+
+private Runs start(String name, Lesson lesson, Rehearsal rehearsal) {
             List<Future<Outcome>> runs = new ArrayList<>();
             for (int i = 0; i < times; i++) {
                 runs.add(
@@ -133,13 +147,7 @@ final class Rehearse implements Callable<Integer> {
                                 timings == null ? lesson.timings() : timings,
                                 _ -> lecturer()));
             }
-            all.put(lesson, runs);
-        }
-        boolean held = true;
-        for (Map.Entry<Lesson, List<Future<Outcome>>> each : all.entrySet()) {
-            held &= print(each.getKey(), each.getValue());
-        }
-        return held;
+            return new Runs(name, lesson, runs);
     }
 
     /// Without `--case`, each run of a diagnosis has the next case.
@@ -157,7 +165,7 @@ final class Rehearse implements Callable<Integer> {
     }
 
     /// Waits until a lesson has been played the last time, and prints the results.
-    private boolean print(Lesson lesson, List<Future<Outcome>> all) throws InterruptedException {
+    private boolean print(String name, Lesson lesson, List<Future<Outcome>> all) throws InterruptedException {
         LongSummaryStatistics tookMs = new LongSummaryStatistics();
         Map<String, Integer> wrong = new LinkedHashMap<>();
         Map<String, Set<String>> answers = new TreeMap<>();
@@ -175,8 +183,7 @@ final class Rehearse implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         out.printf(
                 "%s: held %d of %s, in %.1f to %.1f s%n",
-                lesson.id(),
-                held,
+                name, held,
                 Quantity.of(all.size(), "time"),
                 tookMs.getMin() / MS_PER_SECOND,
                 tookMs.getMax() / MS_PER_SECOND);

@@ -85,4 +85,6 @@ public record Expectation(
     public boolean isWatched() {
         return when == When.ALWAYS || when == When.NEVER;
     }
+
+Expectation withId(String other) { return new Expectation(other, text, when, condition, withinMs, otherwise, because, values, references); }
 }

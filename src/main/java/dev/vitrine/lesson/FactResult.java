@@ -85,4 +85,6 @@ public record FactResult(
     public static FactResult notReached(Expectation fact) {
         return new FactResult(fact, false, false, "the lesson did not get this far", 0, "");
     }
+
+FactResult withId(String id) { return new FactResult(fact.withId(id), reached, holds, found, afterMs, otherwise, references, because, falsePart, findings); }
 }

@@ -1,5 +1,7 @@
 package dev.vitrine.lesson.file;
 
+import dev.vitrine.lesson.PuzzleLessons;
+import dev.vitrine.lesson.Puzzle;
 import dev.vitrine.engine.config.BrokerSettings;
 import dev.vitrine.engine.config.Setting;
 import dev.vitrine.engine.config.Settings;
@@ -50,7 +52,7 @@ import java.util.stream.Stream;
 /// 7. A step waits while time runs so slowly that a timeout would take very long.
 /// 8. A fault names a client that the lesson does not start.
 /// 9. A step introduces a term that has been explained before.
-/// 10. A challenge has no solution.
+/// 10. A challenge has no solution, or a puzzle does not explain the remedy of a solution.
 /// 11. A setting asks for more partitions than a topic can have.
 /// 12. A producer's rate would soon fill the disk.
 ///
@@ -106,7 +108,8 @@ final class LessonLinter {
         if (diagnosis != null) {
             linter.checkCases(lesson, diagnosis, explained);
         }
-        for (Chapter each : diagnosis == null ? lesson.chapters() : List.<Chapter>of()) {
+        if (lesson.isPuzzle()) { linter.checkSolutions(new PuzzleLessons(lesson)); }
+for (Chapter each : diagnosis == null && !lesson.isPuzzle() ? lesson.chapters() : List.<Chapter>of()) {
             Set<Expression> known = Set.of();
             int number = 0;
             for (Step step : each.steps()) {
@@ -169,7 +172,22 @@ final class LessonLinter {
         }
     }
 
-    private void checkStep(Step step, Set<String> clients, Place place) {
+    private void checkSolutions(PuzzleLessons of) {
+ int number = 0;
+ for (Puzzle.Solution each : of.puzzle().solutions()) {
+  Place place = new Place("puzzle", "solutions", number++);
+  Lesson solved = of.solved(each);
+  for (int move = 0; move < each.moves().size(); move++) {
+   // The first step only tells the goal.
+   checkStep(solved.allSteps().get(move + 1), clients(solved), place.then("moves", move));
+  }
+  if (of.puzzle().prevention().remedyOf(each.remedy()).isEmpty()) {
+   add(place.then("remedy"), "none of the \"remedies\" fits these values, so a page cannot say what they cost");
+  }
+ }
+}
+
+private void checkStep(Step step, Set<String> clients, Place place) {
         checkNow(step, place);
         checkPins(step, place);
         checkPause(step, place);

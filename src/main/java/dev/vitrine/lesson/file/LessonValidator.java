@@ -1,5 +1,6 @@
 package dev.vitrine.lesson.file;
 
+import dev.vitrine.lesson.Puzzle;
 import dev.vitrine.lesson.Diagnosis;
 import dev.vitrine.lesson.GlossaryTerm;
 import dev.vitrine.lesson.Lesson;
@@ -157,7 +158,9 @@ public final class LessonValidator {
                             Quantity.of(read.exercise().hints().size(), "hint"),
                             Quantity.of(read.facts().size(), "fact"));
         }
-        Diagnosis diagnosis = read.diagnosis();
+        Puzzle puzzle = read.puzzle();
+if (puzzle != null) { return "a puzzle of at most %s, with %s and %s".formatted(Quantity.of(puzzle.movesMax(), "move"), Quantity.of(puzzle.hints().size(), "hint"), Quantity.of(puzzle.solutions().size(), "solution")); }
+Diagnosis diagnosis = read.diagnosis();
         if (diagnosis != null) {
             // The variants of a case have the same mistakes.
             List<String> once = warnings.stream().distinct().toList();
