@@ -106,10 +106,12 @@ final class Answers implements Callable<Integer> {
         }
         try {
             SchoolClass all = students(sheets);
-            List<Student> students = judged(all.students());
+            LessonLibrary shipped = LessonLibrary.shipped(LessonLibrary.ENGLISH);
+CourseCheck check = new CourseCheck(course == null ? shipped : OwnCourse.open(course, shipped), lessons, new CourseRuns(line -> err.println(printable(line))));
+List<Student> students = course == null ? all.students() : all.students().stream().map(check::judge).toList();
             print(students, all.remarks());
             if (csv != null) {
-                write(students, csv);
+                write(students, check.puzzlesOf(students), csv);
             }
         } catch (LessonFileException e) {
             err.println(printable(String.valueOf(e.getMessage())));
@@ -119,23 +121,9 @@ final class Answers implements Callable<Integer> {
         return mistakes.isEmpty() ? 0 : ExitCodes.FAILED;
     }
 
-    /// @throws LessonFileException if the course has a mistake
-    private List<Student> judged(List<Student> students) {
-        if (course == null) {
-            return students;
-        }
-        PrintWriter err = spec.commandLine().getErr();
-        CourseCheck check =
-                new CourseCheck(
-                        OwnCourse.open(course, LessonLibrary.shipped(LessonLibrary.ENGLISH)),
-                        lessons,
-                        new CourseRuns(line -> err.println(printable(line))));
-        return students.stream().map(check::judge).toList();
-    }
-
-    private void write(List<Student> students, Path to) {
+    private void write(List<Student> students, Set<String> puzzles, Path to) {
         try {
-            CsvFile.write(to, ClassTable.rows(students, course != null));
+            CsvFile.write(to, ClassTable.rows(students, course != null, puzzles));
         } catch (IOException e) {
             throw new CommandException(
                     "cannot write to " + to + ": " + FileErrors.whyNotWritten(e));

@@ -1,5 +1,7 @@
 package dev.vitrine.cli;
 
+import dev.vitrine.lesson.json.LessonFileException;
+import java.util.stream.Collectors;
 import dev.vitrine.classroom.handin.AnswerKey;
 import dev.vitrine.classroom.handin.Student;
 import dev.vitrine.lesson.Challenge;
@@ -41,7 +43,7 @@ final class CourseCheck {
 
     /// The student with only those answers and solutions that the course has judged.
     ///
-    /// @throws dev.vitrine.lesson.json.LessonFileException if a lesson has a mistake
+    /// @throws LessonFileException if a lesson has a mistake
     Student judge(Student student) {
         AnswerSheet sheet = student.sheet();
         Verdicts verdicts = new Verdicts();
@@ -74,7 +76,20 @@ final class CourseCheck {
                 verdicts.corrected);
     }
 
-    private Optional<Copy> copy(String id) {
+    /// The ids of the puzzles that someone has won. A file has them among its finished lessons.
+Set<String> puzzlesOf(List<Student> students) {
+ return students.stream().flatMap(each -> each.sheet().finished().stream()).distinct().filter(this::isPuzzle).collect(Collectors.toSet());
+}
+
+private boolean isPuzzle(String id) {
+ Path file = files.get(id);
+ try { return file != null && course.read(file).isPuzzle(); } catch (LessonFileException e) {
+  // Nothing of it is judged here, so it counts as a lesson.
+  return false;
+ }
+}
+
+private Optional<Copy> copy(String id) {
         return Optional.ofNullable(files.get(id))
                 .map(file -> copies.computeIfAbsent(id, _ -> read(file)));
     }

@@ -1,5 +1,6 @@
 package dev.vitrine.classroom.handin;
 
+import java.util.Set;
 import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.lesson.file.AnswerSheet.Entry;
 import dev.vitrine.support.failure.CommandException;
@@ -22,10 +23,11 @@ public final class ClassTable {
 
     /// @param students at least one
     /// @param isChecked whether a course has judged their work
-    /// @return the headings, and then the students
-    public static List<List<?>> rows(List<Student> students, boolean isChecked) {
+    /// @param puzzles the ids of the finished lessons that are puzzles
+/// @return the headings, and then the students
+    public static List<List<?>> rows(List<Student> students, boolean isChecked, Set<String> puzzles) {
         List<Map<String, Integer>> results =
-                students.stream().map(each -> byLesson(each.sheet())).toList();
+                students.stream().map(each -> byLesson(each.sheet(), puzzles)).toList();
         TreeSet<String> columns = new TreeSet<>();
         results.forEach(each -> columns.addAll(each.keySet()));
         if (columns.size() > LESSON_COLUMNS_MAX) {
@@ -34,7 +36,7 @@ public final class ClassTable {
         }
         List<List<?>> rows = new ArrayList<>();
         for (int i = 0; i < students.size(); i++) {
-            Map<String, Object> cells = sums(students.get(i), isChecked);
+            Map<String, Object> cells = sums(students.get(i), isChecked, puzzles);
             for (String column : columns) {
                 cells.put(column, Objects.requireNonNullElse(results.get(i).get(column), ""));
             }
@@ -47,14 +49,14 @@ public final class ClassTable {
         return rows;
     }
 
-    private static Map<String, Object> sums(Student student, boolean isChecked) {
+    private static Map<String, Object> sums(Student student, boolean isChecked, Set<String> puzzles) {
         AnswerSheet sheet = student.sheet();
         Map<String, Object> cells = new LinkedHashMap<>();
         cells.put("name", sheet.name());
         cells.put("date", Objects.toString(sheet.date(), ""));
         cells.put("right", sheet.right());
         cells.put("answered", sheet.answers().size());
-        cells.put("lessons finished", sheet.finished().size());
+        cells.put("lessons finished", sheet.finished().stream().filter(id -> !puzzles.contains(id)).count());
         cells.put("challenges solved", sheet.challenges().size());
         cells.put(
                 "tests passed",
@@ -63,10 +65,12 @@ public final class ClassTable {
             cells.put("not checked", student.unchecked().size());
             cells.put("corrected", student.corrected().size());
         }
+// It comes last, so that the other sums keep their columns.
+if (!puzzles.isEmpty()) { cells.put("puzzles solved", puzzles.stream().filter(sheet.finished()::contains).count()); }
         return cells;
     }
 
-    private static Map<String, Integer> byLesson(AnswerSheet sheet) {
+    private static Map<String, Integer> byLesson(AnswerSheet sheet, Set<String> puzzles) {
         Map<String, Integer> cells = new TreeMap<>();
         for (Entry each : sheet.answers()) {
             cells.merge(each.lesson() + " answered", 1, Integer::sum);
@@ -75,7 +79,8 @@ public final class ClassTable {
                 cells.put(each.lesson() + " case", each.caseNumber());
             }
         }
-        sheet.challenges().forEach(each -> cells.put(each.lesson() + " solved", 1));
+        sheet.finished().stream().filter(puzzles::contains).forEach(id -> cells.put(id + " solved", 1));
+sheet.challenges().forEach(each -> cells.put(each.lesson() + " solved", 1));
         sheet.exercises()
                 .forEach(each -> cells.put(each.lesson() + " tests passed", each.passed()));
         return cells;
