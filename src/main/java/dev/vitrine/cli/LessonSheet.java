@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// The hand-out of a lesson, a challenge, a diagnosis or an exercise.
+/// The hand-out of a lesson, a challenge, a puzzle, a diagnosis or an exercise.
 ///
 /// @param library in the language of the lesson
 record LessonSheet(Lesson lesson, LessonLibrary library, Content content) {
@@ -55,7 +55,8 @@ record LessonSheet(Lesson lesson, LessonLibrary library, Content content) {
     }
 
     private String page(LessonTranscript transcript) {
-        if (lesson.diagnosis() != null) {
+        if (lesson.isPuzzle()) { return task().ofPuzzle(transcript); }
+if (lesson.diagnosis() != null) {
             return task().ofDiagnosis(transcript);
         }
         return content == Content.QUESTIONS

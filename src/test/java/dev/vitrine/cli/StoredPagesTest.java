@@ -1,5 +1,7 @@
 package dev.vitrine.cli;
 
+import dev.vitrine.run.player.Audience;
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -48,11 +50,10 @@ final class StoredPagesTest {
                         .flatMap(id -> Stream.of(Arguments.of(id, "en"), Arguments.of(id, "de")));
     }
 
-    private static String handout(String id, String language) throws InterruptedException {
-        LessonLibrary library = library(language);
-        try (PlayedLesson played = Source.shipped(id).open(library)) {
-            LessonSheet.Writer writer =
-                    new LessonSheet(played.lesson(), library, LessonSheet.Content.ANSWERS)
+    private static String handout(String id, String language) throws InterruptedException { return handout(id, language, LessonSheet.Content.ANSWERS); }
+
+private static String handout(String id, String language, LessonSheet.Content content) throws InterruptedException {
+LessonLibrary library = library(language); try (PlayedLesson played = Source.shipped(id).open(library)) { LessonSheet.Writer writer = new LessonSheet(played.lesson(), library, content)
                             .writer(played);
             played.play(writer.audience());
             return writer.page().get();
@@ -65,7 +66,7 @@ final class StoredPagesTest {
             throws InterruptedException {
         Lesson lesson = library(language).read(Source.shipped(id).file());
         long questions =
-                lesson.isChallenge() || lesson.diagnosis() != null
+                lesson.isChallenge() || lesson.isPuzzle() || lesson.diagnosis() != null
                         ? 1
                         : lesson.allSteps().stream()
                                 .filter(each -> each.question() != null)
@@ -135,4 +136,25 @@ final class StoredPagesTest {
                     .isTrue();
         }
     }
+
+@Test void handoutOfAPuzzleHasASolutionOnlyAfterItsHints() throws InterruptedException {
+ String page = handout("break-lost-order", "en");
+
+ assertThat(page).containsSubsequence("Your goal", "Hint 3 of 3", "One solution", "We cut broker 1", "acks → all", "The cost");
+ assertThat(List.of(page.substring(0, page.indexOf("Hint 1 of 3")), handout("break-lost-order", "en", LessonSheet.Content.QUESTIONS)))
+  .allSatisfy(task -> assertThat(task).contains("Your goal", "#picture-1").doesNotContain("Hint 1", "acks=1", "We cut", "The cost", "picture-2"));
+}
+
+@Test void pageOfAPuzzleShowsASolutionAfterItsHintsAndDoesNotCount(@TempDir Path folder) throws Exception {
+ LessonLibrary library = library("en");
+ Path file = folder.resolve("page.html");
+ try (PlayedLesson played = Source.shipped("break-lost-order").open(library); LessonFilming filming = new LessonFilming(new Audience() {}, played, library)) {
+  played.play(filming);
+  Files.writeString(file, filming.page().write(handout("break-lost-order", "en", LessonSheet.Content.QUESTIONS), CourseLinks.NONE));
+ }
+ String page = Browser.unpacked(file);
+
+ assertThat(Stream.of("\"counts\":false", "Show a solution", "Hint 3 of 3", "We cut").map(page::indexOf)).doesNotContain(-1).isSorted();
+ assertThat(Files.readString(file)).containsSubsequence("id=\"ending\"", "acks → all", "The cost");
+}
 }

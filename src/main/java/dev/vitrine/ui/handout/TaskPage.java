@@ -1,5 +1,6 @@
 package dev.vitrine.ui.handout;
 
+import dev.vitrine.lesson.ShownNames;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.lesson.Challenge;
@@ -17,7 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/// Writes a challenge, an exercise or a diagnosis as one HTML file with its task. On the screen the
+/// Writes a challenge, a puzzle, an exercise or a diagnosis as one HTML file with its task. On the screen the
 /// hints and the solution are folded away, and on paper they are on the last page. A page without
 /// answers has neither, because the last hint is most of the solution.
 public final class TaskPage {
@@ -55,11 +56,7 @@ public final class TaskPage {
         html.text("p", say("What do you change, and why?"));
         sheet.lines(LINES);
         html.close("div");
-        List<String> solution =
-                challenge.mayChange().stream()
-                        .filter(each -> challenge.solution().containsKey(each.key()))
-                        .map(each -> change(each, challenge.solution()))
-                        .toList();
+        List<String> solution = changes(challenge.mayChange(), challenge.solution(), lesson.names());
         return end(challenge.hints(), solution, challenge.success(), solved);
     }
 
@@ -70,7 +67,7 @@ public final class TaskPage {
         html.close("tr");
         for (ChangeableSetting each : settings) {
             html.open("tr")
-                    .text("td", name(each))
+                    .text("td", name(each, lesson.names()))
                     .open("td")
                     .text("span", SettingText.value(each, values.getOrDefault(each.key(), "")))
                     .close("td")
@@ -83,17 +80,34 @@ public final class TaskPage {
         html.close("table");
     }
 
-    private String name(ChangeableSetting setting) {
-        return SettingText.owner(setting, lesson.names()) + ": " + SettingText.name(setting);
-    }
+    private static String name(ChangeableSetting setting, ShownNames names) { return SettingText.owner(setting, names) + ": " + SettingText.name(setting); }
 
-    private String change(ChangeableSetting setting, Map<String, String> solution) {
-        return name(setting)
-                + " → "
-                + SettingText.value(setting, solution.getOrDefault(setting.key(), ""));
-    }
+/// A line for each of the settings that gets a value.
+static List<String> changes(List<ChangeableSetting> settings, Map<String, String> values, ShownNames names) {
+ return settings.stream().filter(each -> values.containsKey(each.key())).map(each -> name(each, names) + " → " + SettingText.value(each, values.getOrDefault(each.key(), ""))).toList();
+}
 
-    /// A sheet for one case. The symptom does not tell the cause, so the student runs the commands
+/// @param transcript of its first solution
+public String ofPuzzle(LessonTranscript transcript) {
+ List<PlayedStep> steps = transcript.steps();
+ PuzzleText text = new PuzzleText(lesson, html);
+ sheet.begin(!hasAnswers, lesson.watchFor());
+ sheet.figure(steps.getFirst().after());
+ text.rules();
+ html.open("div", "class", "question").text("h3", say("Your goal: %s", lesson.summary())).text("p", say("Which moves do you make, and why?"));
+ sheet.lines(LINES);
+ html.close("div");
+ return end(Objects.requireNonNull(lesson.puzzle()).hints(), say("One solution"), () -> {
+  for (int move = 1; move < steps.size(); move++) {
+   html.text("p", move + ". " + steps.get(move).narration(), "class", "right").lines(steps.get(move).commands()).text("p", steps.get(move).explanation());
+  }
+  sheet.figure(steps.getLast().after());
+  text.remedy("h3");
+  learnt();
+ });
+}
+
+/// A sheet for one case. The symptom does not tell the cause, so the student runs the commands
     /// in Vitrine and notes what they show.
     ///
     /// @param transcript of a run that was played to its end
@@ -148,7 +162,12 @@ public final class TaskPage {
 
     private String end(
             List<String> hints, List<String> solution, String why, @Nullable Figure solved) {
-        if (!hasAnswers || (hints.isEmpty() && solution.isEmpty())) {
+        return end(hints, say("The solution"), solution.isEmpty() ? null : () -> solution(solution, why, solved));
+}
+
+/// @param solution writes it, once for the screen and once for paper
+private String end(List<String> hints, String title, @Nullable Runnable solution) {
+if (!hasAnswers || (hints.isEmpty() && solution == null)) {
             return sheet.end();
         }
         for (int at = 0; at < hints.size(); at++) {
@@ -157,9 +176,9 @@ public final class TaskPage {
                     .text("p", hints.get(at))
                     .close("details");
         }
-        if (!solution.isEmpty()) {
-            html.open("details").text("summary", say("The solution"));
-            solution(solution, why, solved);
+        if (solution != null) {
+            html.open("details").text("summary", title);
+            solution.run();
             html.close("details");
         }
         html.open("section", "class", "answers");
@@ -167,9 +186,9 @@ public final class TaskPage {
             html.text("h2", say("Hints"));
             list("ol", hints);
         }
-        if (!solution.isEmpty()) {
-            html.text("h2", say("The solution"));
-            solution(solution, why, solved);
+        if (solution != null) {
+            html.text("h2", title);
+            solution.run();
         }
         html.close("section");
         return sheet.end();
@@ -177,12 +196,14 @@ public final class TaskPage {
 
     private void solution(List<String> solution, String why, @Nullable Figure solved) {
         solution.forEach(each -> html.text("p", each, "class", "right"));
-        html.text("p", why);
+        html.text("p", why); learnt(); sheet.figure(solved); }
+
+private void learnt() {
         if (!lesson.learnt().isEmpty()) {
             html.text("h3", say("What you have learnt"));
             list("ul", lesson.learnt());
         }
-        sheet.figure(solved);
+        
     }
 
     private void list(String element, List<String> items) {

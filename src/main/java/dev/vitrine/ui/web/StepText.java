@@ -1,5 +1,7 @@
 package dev.vitrine.ui.web;
 
+import dev.vitrine.ui.handout.PuzzleText;
+import java.util.Objects;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.cluster.tools.CommandOutput;
@@ -40,7 +42,7 @@ final class StepText {
         }
         StepText step = new StepText(model, lesson, named);
         Challenge challenge = lesson.challenge();
-        if (challenge == null) {
+        if (showsGoal(model, lesson)) { step.goal(lesson); } else if (challenge == null) {
             step.step();
         } else {
             step.challenge(lesson, challenge);
@@ -48,7 +50,22 @@ final class StepText {
         return step.html.toString();
     }
 
-    private void step() {
+    /// Whether the cluster of a puzzle runs, and its solution comes next.
+static boolean showsGoal(LessonModel model, Lesson lesson) {
+ return lesson.isPuzzle() && model.stepProperty().get() == 1 && model.promptProperty().get() == LessonModel.Prompt.CONTINUE;
+}
+
+private void goal(Lesson lesson) {
+ text.paragraph(say("Your goal: %s", lesson.summary()), "sentence");
+ List<String> hints = Objects.requireNonNull(lesson.puzzle()).hints();
+ html.open("div", "class", "columns").open("div").text("h2", hints.isEmpty() ? "" : say("Hints"));
+ hints(hints);
+ html.close("div").open("div");
+ new PuzzleText(lesson, html).rules();
+ html.close("div").close("div");
+}
+
+private void step() {
         ShownQuestion asked = model.questionProperty().get();
         Turn turn = model.turnProperty().get();
         String explanation = model.explanationProperty().get();
@@ -94,10 +111,12 @@ final class StepText {
             }
         }
         html.close("div").close("div");
-        for (int i = 0; isStart && i < challenge.hints().size(); i++) {
+        if (isStart) { hints(challenge.hints()); } }
+
+private void hints(List<String> hints) { for (int i = 0; i < hints.size(); i++) {
             html.open("details")
-                    .text("summary", say("Hint %d of %d", i + 1, challenge.hints().size()))
-                    .text("p", challenge.hints().get(i))
+                    .text("summary", say("Hint %d of %d", i + 1, hints.size()))
+                    .text("p", hints.get(i))
                     .close("details");
         }
     }
