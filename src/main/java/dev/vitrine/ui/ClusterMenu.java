@@ -1,5 +1,8 @@
 package dev.vitrine.ui;
 
+import org.jspecify.annotations.Nullable;
+import dev.vitrine.ui.model.Catalogue;
+import dev.vitrine.ui.course.Lessons;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.run.saved.KeptClusters;
@@ -27,6 +30,7 @@ import java.util.stream.Stream;
 final class ClusterMenu {
     @FXML private Menu all;
     @FXML private Menu fresh;
+@FXML private Menu puzzles;
     @FXML private Menu continuing;
     @FXML private Menu deleting;
     @FXML private MenuItem save;
@@ -34,12 +38,12 @@ final class ClusterMenu {
     @FXML private MenuItem watch;
     @FXML private MenuItem timings;
     private final MyClusters clusters;
-    private final Consumer<StartingPoint> start;
+    private final Lessons lessons;
 
-    ClusterMenu(MyClusters clusters, Overlays overlays, Consumer<StartingPoint> start) {
+    ClusterMenu(MyClusters clusters, Overlays overlays, Lessons lessons) {
         this.clusters = clusters;
         Fxml.load("cluster-menu.fxml", this);
-        this.start = start;
+        this.lessons = lessons; lessons.catalogueProperty().subscribe(this::listPuzzles);
         fresh.getItems().setAll(startingPoints());
         save.setOnAction(_ -> clusters.save());
         open.setOnAction(_ -> clusters.open());
@@ -48,7 +52,22 @@ final class ClusterMenu {
         list(deleting, folder -> overlays.askToDiscard(() -> clusters.delete(folder)));
     }
 
-    private void list(Menu menu, Consumer<Path> action) {
+    private void listPuzzles(@Nullable Catalogue course) {
+ List<Catalogue.Entry> found = course == null ? List.of() : course.puzzles();
+ puzzles.setVisible(!found.isEmpty());
+ puzzles.getItems().setAll(found.stream().map(this::itemOf).toList());
+}
+
+/// It has the goal, because the titles repeat the name of the menu.
+private MenuItem itemOf(Catalogue.Entry puzzle) {
+ MenuItem item = new MenuItem((puzzle.progress().done() ? "✓ " : "") + puzzle.summary());
+ item.setMnemonicParsing(false);
+ item.setId("puzzles-" + puzzle.id());
+ item.setOnAction(_ -> lessons.start(puzzle.file(), 1));
+ return item;
+}
+
+private void list(Menu menu, Consumer<Path> action) {
         menu.disableProperty().bind(Bindings.isEmpty(menu.getItems()));
         clusters.others()
                 .subscribe(() -> {
@@ -89,7 +108,7 @@ final class ClusterMenu {
                     MenuItem item = new MenuItem();
                     LiveText.keep(item.textProperty(), each::title);
                     item.setId("new-cluster-" + each.id());
-                    item.setOnAction(_ -> start.accept(each));
+                    item.setOnAction(_ -> lessons.newCluster(each, () -> {}));
                     return item;
                 })
                 .toList();

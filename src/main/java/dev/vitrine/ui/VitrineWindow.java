@@ -192,7 +192,7 @@ public final class VitrineWindow implements AutoCloseable {
                 lessons.newCluster(StartingPoint.EMPTY, () -> choice.useKafkaPort(kafkaPort)));
         clusters =
                 new MyClusters(choice, sessions, lessons, current, files, commands, notifications);
-        new ClusterMenu(clusters, overlays, start -> lessons.newCluster(start, () -> {}))
+        new ClusterMenu(clusters, overlays, lessons)
                 .fill(
                         bar,
                         timeBar.runItems(),

@@ -109,7 +109,8 @@ public final class Lessons {
         this.sessions = sessions;
         this.commands = commands;
         this.notifications = notifications;
-        model.chapterProperty().subscribe(this::keepProgress);
+        model.lectureProperty().subscribe((_, _) -> { if (playing != null && model.phaseProperty().get() == Phase.FINISHED) { model.nextProperty().set(next().map(Entry::title).orElse("")); } });
+model.chapterProperty().subscribe(this::keepProgress);
         model.stepProperty()
                 .subscribe(step -> {
                     // While a lesson starts it has no step, and may still have the phase of the one
@@ -415,7 +416,7 @@ public final class Lessons {
                     terms.mentions(read).stream().map(GlossaryTerm::word).toList(),
                     new Progress(0, read.chapters().size(), false),
                     "",
-                    read.isExercise());
+                    read.isExercise(), read.isPuzzle());
         } catch (LessonFileException e) {
             return new Entry(
                     file,
@@ -484,7 +485,8 @@ public final class Lessons {
 
     private Optional<Entry> next() {
         Catalogue all = catalogue.get();
-        return all == null || playing == null ? Optional.empty() : all.after(playing);
+        if (all == null || playing == null) { return Optional.empty(); }
+return model.lectureProperty().get() ? all.afterInLecture(playing) : all.after(playing);
     }
 
     // ---- answers -------------------------------------------------------------------------------

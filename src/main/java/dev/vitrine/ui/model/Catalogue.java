@@ -1,5 +1,6 @@
 package dev.vitrine.ui.model;
 
+import java.util.function.Predicate;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.lesson.file.Course;
@@ -54,8 +55,8 @@ public record Catalogue(
             List<String> uses,
             Progress progress,
             String trouble,
-            boolean isExercise) {
-        /// A lesson that is no exercise, and has no subtitle.
+            boolean isExercise, boolean isPuzzle) {
+        /// A lesson that is no exercise or puzzle, and has no subtitle.
         public Entry(
                 Path file,
                 String title,
@@ -68,8 +69,7 @@ public record Catalogue(
                 Progress progress,
                 String trouble) {
             this(
-                    file, title, "", summary, level, minutes, tags, terms, uses, progress, trouble,
-                    false);
+                    file, title, "", summary, level, minutes, tags, terms, uses, progress, trouble, false, false);
         }
 
         /// The file's name without its ending.
@@ -89,8 +89,7 @@ public record Catalogue(
                     terms,
                     uses,
                     other,
-                    trouble,
-                    isExercise);
+                    trouble, isExercise, isPuzzle);
         }
     }
 
@@ -155,24 +154,24 @@ public record Catalogue(
                 .findFirst();
     }
 
-    /// The first lesson of the course that is not done.
-    public Optional<Entry> next() {
-        return lessons().filter(Catalogue::isToDo).findFirst();
-    }
+    public List<Entry> puzzles() { return lessons().filter(Entry::isPuzzle).toList(); }
 
-    /// The lesson after this one: the next that is not done, or else the first.
-    public Optional<Entry> after(Path file) {
-        List<Entry> all = lessons().toList();
-        return all.stream()
-                .dropWhile(lesson -> !lesson.file().equals(file))
-                .skip(1)
-                .filter(Catalogue::isToDo)
-                .findFirst()
-                .or(this::next)
-                .filter(lesson -> !lesson.file().equals(file));
-    }
+/// The first lesson of the course that is neither done nor skipped.
+public Optional<Entry> next() { return lessons().filter(this::isToDo).findFirst(); }
 
-    /// The number of lessons in all parts.
+/// The lesson after this one: the next that is neither done nor skipped, or else the first.
+public Optional<Entry> after(Path file) { return after(file, this::isToDo); }
+
+/// The same without puzzles, which need the window of free play.
+public Optional<Entry> afterInLecture(Path file) { return after(file, lesson -> !lesson.isPuzzle() && isToDo(lesson)); }
+
+private Optional<Entry> after(Path file, Predicate<Entry> isWanted) {
+ return Stream.concat(laterThan(file), lessons()).filter(isWanted).findFirst().filter(lesson -> !lesson.file().equals(file));
+}
+
+private Stream<Entry> laterThan(Path file) { return lessons().dropWhile(lesson -> !lesson.file().equals(file)).skip(1); }
+
+/// The number of lessons in all parts.
     public int size() {
         return parts.stream().mapToInt(part -> part.lessons().size()).sum();
     }
@@ -189,9 +188,12 @@ public record Catalogue(
                 .toList();
     }
 
-    private static boolean isToDo(Entry lesson) {
-        return !lesson.progress().done() && lesson.trouble().isEmpty();
-    }
+    private boolean isToDo(Entry lesson) { return !lesson.progress().done() && lesson.trouble().isEmpty() && !isSkipped(lesson); }
+
+/// A student has skipped a puzzle when the lesson after it is begun.
+private boolean isSkipped(Entry lesson) {
+ return lesson.isPuzzle() && laterThan(lesson.file()).filter(later -> !later.isPuzzle() && later.trouble().isEmpty()).limit(1).anyMatch(next -> next.progress().done() || next.progress().isUnderWay());
+}
 
     /// A copy with new progress in one lesson.
     public Catalogue with(Path file, Progress progress) {

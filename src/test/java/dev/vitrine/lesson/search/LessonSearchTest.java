@@ -89,4 +89,7 @@ final class LessonSearchTest {
         assertThat(found("acks")).contains("acks-zero");
         assertThat(found("lag")).contains("four-cooks").doesNotContain("first-record");
     }
+
+@ParameterizedTest @CsvSource({"puzzle", "Rätsel", "break it"})
+void puzzlesAreFound(String query) { assertThat(found(query)).containsAll(SHIPPED.ids().stream().filter(id -> id.startsWith("break-")).toList()); }
 }

@@ -62,7 +62,7 @@ final class EndingPageTest {
                         List.of(),
                         Progress.NONE,
                         "",
-                        true);
+                        true, false);
         return new Catalogue(List.of(new Part("First steps", "", List.of(cooks, task))));
     }
 
