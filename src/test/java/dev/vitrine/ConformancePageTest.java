@@ -111,7 +111,7 @@ class ConformancePageTest {
                   `always` and `never` see only the polled states. Answers to SyncGroup wait for a poll.
                 - Sessions, elections and lagging replicas get longer timeouts, because several JVMs share the cores.
                 - In a lesson that cuts the network, the connections to the controllers pass the relays, too.
-                - Questions, challenges and exercises are left out. So are `two-teams` and `share-group`, which need
+                - Questions, challenges, puzzles and exercises are left out. So are `two-teams` and `share-group`, which need
                   logins and the state of a share group. A diagnosis plays one case.
 
                 ## Known differences

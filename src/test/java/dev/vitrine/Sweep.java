@@ -11,13 +11,13 @@ public final class Sweep {
     public static final String ONLY_WHOLE = "sweep";
 
     /// A group with several partitions, replicas with a failover, two clusters with transactions,
-    /// and a challenge.
+    /// a challenge and a puzzle.
     private static final List<String> LESSONS =
             List.of(
                     "four-cooks",
                     "kill-the-leader",
                     "once-side-by-side",
-                    "challenge-lost-payments");
+                    "challenge-lost-payments", "break-lost-order");
 
     private Sweep() {}
 

@@ -62,7 +62,8 @@ final class KeyMomentsTest {
         List<String> all = new ArrayList<>(List.of(WELCOME));
         for (Path file : SHIPPED.files()) {
             Lesson lesson = SHIPPED.read(file);
-            if (!lesson.isChallenge()) {
+            // The lesson view shows no step of a puzzle.
+if (!lesson.isChallenge() && !lesson.isPuzzle()) {
                 all.add(lesson.id());
             }
         }

@@ -1,5 +1,6 @@
 package dev.vitrine.ui;
 
+import dev.vitrine.lesson.PuzzleLessons;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.Sweep;
@@ -112,6 +113,11 @@ final class LessonFitsTest {
                             lesson.challenge() == null
                                     ? faults(lesson, width, height)
                                     : faults(lesson, lesson.challenge(), width, height)));
+if (lesson.isPuzzle()) {
+ PuzzleLessons of = new PuzzleLessons(lesson);
+ Lesson prevention = of.prevention(of.puzzle().solutions().getFirst());
+ found.addAll(Fx.on(() -> faults(prevention, prevention.challenge(), width, height)));
+}
         }
         assertThat(found).isEmpty();
     }

@@ -29,7 +29,7 @@ final class LessonsBench {
                 library.files().stream()
                         .map(library::read)
                         .filter(lesson ->
-                                !lesson.isChallenge()
+                                !lesson.isChallenge() && !lesson.isPuzzle()
                                         && !lesson.isExercise()
                                         && lesson.diagnosis() == null)
                         .toList();

@@ -91,7 +91,7 @@ final class LessonPictures extends StillLesson {
         HeadlessDrawing.start();
         for (Path file : LIBRARY.files()) {
             Lesson lesson = LIBRARY.read(file);
-            if (!lesson.isChallenge()) {
+            if (!lesson.isChallenge() && !lesson.isPuzzle()) {
                 play(lesson, false);
             }
             if (lesson.id().equals("four-cooks")) {
