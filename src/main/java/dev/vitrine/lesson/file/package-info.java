@@ -11,6 +11,7 @@
 ///    [TopicFields] describe, read and write the objects in actions.
 /// 3. [LessonReader] and its parts [StepReader], [ActionReader] and [ViewDirectiveReader]: from
 ///    JSON to a lesson. [CodeReader] and [CodeMarkers] add the programs that it shows.
+///    [PuzzleReader] reads the fields of [PuzzleSchema].
 /// 4. [LessonValidator]: checks any file in the folder; [StartCheck] finds settings that `play`
 ///    refuses, and [LessonLinter] probable mistakes.
 /// 5. [Translation] and [Phrases]: texts in other languages.

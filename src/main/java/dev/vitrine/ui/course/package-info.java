@@ -1,4 +1,4 @@
-/// Lessons and challenges in the window.
+/// Lessons, challenges and puzzles in the window.
 ///
 /// 1. [Lessons] lists them, and [Sessions] starts their clusters.
 /// 2. [LessonPlay] shows a lesson while it is played, and [ChallengePlay] a challenge.
