@@ -26,8 +26,9 @@ export async function inspect (browser, file) {
 
     const questions = await page.locator('.question').count()
     const pictures = await page.locator('.shapes > defs > g').count()
+    // A heading begins another part of an answer, such as the remedy of a puzzle.
     const answers = await page.locator('details:not(.hint)').evaluateAll(all =>
-      all.map(each => [...each.querySelectorAll('p')].map(text => text.textContent).join(' ')))
+      all.map(each => [...each.querySelectorAll('p, h3')].map(text => text.matches('p') ? text.textContent : '\f').join(' ').split('\f')))
     if (answers.length !== questions) {
       defects.push(`there are ${questions} questions and ${answers.length} answers`)
     }
@@ -114,7 +115,7 @@ async function answersOnPaper (page, answers, pages) {
   const isBesideQuestion = await page.locator('details:visible').count() > 0
   return [
     ...isBesideQuestion ? ['an answer is printed beside its question'] : [],
-    ...answers.flatMap((answer, place) => after.includes(letters(answer)) ? [] : [`answer ${place + 1} is missing on paper`])
+    ...answers.flatMap((parts, place) => parts.every(part => after.includes(letters(part))) ? [] : [`answer ${place + 1} is missing on paper`])
   ]
 }
 
