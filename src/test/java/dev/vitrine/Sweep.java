@@ -10,14 +10,15 @@ import java.util.List;
 public final class Sweep {
     public static final String ONLY_WHOLE = "sweep";
 
-    /// A group with several partitions, replicas with a failover, two clusters with transactions,
-    /// a challenge and a puzzle.
+    /// A group with several partitions, replicas with a failover, two clusters with transactions, a
+    /// challenge and a puzzle.
     private static final List<String> LESSONS =
             List.of(
                     "four-cooks",
                     "kill-the-leader",
                     "once-side-by-side",
-                    "challenge-lost-payments", "break-lost-order");
+                    "challenge-lost-payments",
+                    "break-lost-order");
 
     private Sweep() {}
 

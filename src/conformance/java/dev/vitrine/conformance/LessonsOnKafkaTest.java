@@ -59,7 +59,8 @@ final class LessonsOnKafkaTest {
                 ? LIBRARY.ids().stream()
                         .filter(id ->
                                 !LEFT_OUT.contains(id)
-                                        && !read(id).isChallenge() && !read(id).isPuzzle()
+                                        && !read(id).isChallenge()
+                                        && !read(id).isPuzzle()
                                         && read(id).exercise() == null)
                 : Stream.of(chosen.split(","));
     }

@@ -107,8 +107,15 @@ final class Answers implements Callable<Integer> {
         try {
             SchoolClass all = students(sheets);
             LessonLibrary shipped = LessonLibrary.shipped(LessonLibrary.ENGLISH);
-CourseCheck check = new CourseCheck(course == null ? shipped : OwnCourse.open(course, shipped), lessons, new CourseRuns(line -> err.println(printable(line))));
-List<Student> students = course == null ? all.students() : all.students().stream().map(check::judge).toList();
+            CourseCheck check =
+                    new CourseCheck(
+                            course == null ? shipped : OwnCourse.open(course, shipped),
+                            lessons,
+                            new CourseRuns(line -> err.println(printable(line))));
+            List<Student> students =
+                    course == null
+                            ? all.students()
+                            : all.students().stream().map(check::judge).toList();
             print(students, all.remarks());
             if (csv != null) {
                 write(students, check.puzzlesOf(students), csv);

@@ -1,7 +1,5 @@
 package dev.vitrine.cli;
 
-import dev.vitrine.lesson.json.LessonFileException;
-import java.util.stream.Collectors;
 import dev.vitrine.classroom.handin.AnswerKey;
 import dev.vitrine.classroom.handin.Student;
 import dev.vitrine.lesson.Challenge;
@@ -11,6 +9,7 @@ import dev.vitrine.lesson.file.AnswerSheet.Entry;
 import dev.vitrine.lesson.file.AnswerSheet.Solution;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.lesson.json.JsonFile;
+import dev.vitrine.lesson.json.LessonFileException;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Judges what students have handed in by the teacher's copy of the course. `src/docs/TEACHING.md`
@@ -77,19 +77,25 @@ final class CourseCheck {
     }
 
     /// The ids of the puzzles that someone has won. A file has them among its finished lessons.
-Set<String> puzzlesOf(List<Student> students) {
- return students.stream().flatMap(each -> each.sheet().finished().stream()).distinct().filter(this::isPuzzle).collect(Collectors.toSet());
-}
+    Set<String> puzzlesOf(List<Student> students) {
+        return students.stream()
+                .flatMap(each -> each.sheet().finished().stream())
+                .distinct()
+                .filter(this::isPuzzle)
+                .collect(Collectors.toSet());
+    }
 
-private boolean isPuzzle(String id) {
- Path file = files.get(id);
- try { return file != null && course.read(file).isPuzzle(); } catch (LessonFileException e) {
-  // Nothing of it is judged here, so it counts as a lesson.
-  return false;
- }
-}
+    private boolean isPuzzle(String id) {
+        Path file = files.get(id);
+        try {
+            return file != null && course.read(file).isPuzzle();
+        } catch (LessonFileException e) {
+            // Nothing of it is judged here, so it counts as a lesson.
+            return false;
+        }
+    }
 
-private Optional<Copy> copy(String id) {
+    private Optional<Copy> copy(String id) {
         return Optional.ofNullable(files.get(id))
                 .map(file -> copies.computeIfAbsent(id, _ -> read(file)));
     }

@@ -131,7 +131,10 @@ final class Handout implements Callable<Integer> {
     }
 
     private void sayWhatIsLeftOut(Lesson parsed) {
-        if (hasNoAnswers && parsed.diagnosis() == null && !parsed.isPuzzle() && QuestionPage.leavesOutSentences(parsed)) {
+        if (hasNoAnswers
+                && parsed.diagnosis() == null
+                && !parsed.isPuzzle()
+                && QuestionPage.leavesOutSentences(parsed)) {
             spec.commandLine()
                     .getErr()
                     .println(

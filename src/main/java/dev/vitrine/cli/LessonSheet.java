@@ -55,8 +55,10 @@ record LessonSheet(Lesson lesson, LessonLibrary library, Content content) {
     }
 
     private String page(LessonTranscript transcript) {
-        if (lesson.isPuzzle()) { return task().ofPuzzle(transcript); }
-if (lesson.diagnosis() != null) {
+        if (lesson.isPuzzle()) {
+            return task().ofPuzzle(transcript);
+        }
+        if (lesson.diagnosis() != null) {
             return task().ofDiagnosis(transcript);
         }
         return content == Content.QUESTIONS

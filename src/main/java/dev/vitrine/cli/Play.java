@@ -1,11 +1,11 @@
 package dev.vitrine.cli;
 
-import dev.vitrine.lesson.PuzzleLessons;
 import dev.vitrine.cluster.live.EventHub;
 import dev.vitrine.cluster.live.files.FilePermissions;
 import dev.vitrine.lesson.FactResult;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.PuzzleLessons;
 import dev.vitrine.lesson.Quantity;
 import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.lesson.Wait;
@@ -93,7 +93,8 @@ final class Play implements Callable<Integer> {
             names = "--solution",
             paramLabel = "FILE",
             description =
-                    "Without a window: test a challenge, or the first solution of a puzzle, with the" + " settings of this JSON file. Default: the lesson's own solution.")
+                    "Without a window: test a challenge, or the first solution of a puzzle, with"
+                        + " the settings of this JSON file. Default: the lesson's own solution.")
     private @Nullable Path solution;
 
     @Option(
@@ -136,7 +137,10 @@ final class Play implements Callable<Integer> {
             return 0;
         }
         CommandException.checkRange("--patience", patience, 1, PATIENCE_MAX);
-if (solution != null && parsed.isPuzzle()) { PuzzleLessons of = new PuzzleLessons(parsed); parsed = of.prevention(of.puzzle().solutions().getFirst()); }
+        if (solution != null && parsed.isPuzzle()) {
+            PuzzleLessons of = new PuzzleLessons(parsed);
+            parsed = of.prevention(of.puzzle().solutions().getFirst());
+        }
         PrintWriter out = spec.commandLine().getOut();
         TextLesson text = new TextLesson(out, solution == null ? null : solution(parsed, solution));
         KeptPictures kept = pictures.kept();
@@ -146,7 +150,9 @@ if (solution != null && parsed.isPuzzle()) { PuzzleLessons of = new PuzzleLesson
                 pictures.areWanted() || checksReferences
                         ? playAndDraw(parsed, text, kept, checksReferences ? drawn : null)
                         : play(parsed, text);
-if (parsed.isPuzzle() && (check || report != null)) { outcome = playOtherChecks(parsed, outcome, text); }
+        if (parsed.isPuzzle() && (check || report != null)) {
+            outcome = playOtherChecks(parsed, outcome, text);
+        }
         Report results =
                 new Report(
                         outcome,
@@ -174,19 +180,25 @@ if (parsed.isPuzzle() && (check || report != null)) { outcome = playOtherChecks(
     }
 
     /// @param first the outcome of the puzzle's first solution
-private Outcome playOtherChecks(Lesson puzzle, Outcome first, TextLesson text) throws InterruptedException {
- List<Lesson> checks = new PuzzleLessons(puzzle).checks();
- Outcome all = first;
- for (int i = 1; i < checks.size(); i++) {
-  String name = PuzzleLessons.nameOfCheck(i);
-  spec.commandLine().getOut().printf("%nNext: %s%n", name);
-  all = all.and(name, play(checks.get(i), text));
- }
- spec.commandLine().getOut().printf("%nAll solutions and remedies: %d of %s held.%n", all.facts().size() - all.wrong().size(), Quantity.of(all.facts().size(), "fact"));
- return all;
-}
+    private Outcome playOtherChecks(Lesson puzzle, Outcome first, TextLesson text)
+            throws InterruptedException {
+        List<Lesson> checks = new PuzzleLessons(puzzle).checks();
+        Outcome all = first;
+        for (int i = 1; i < checks.size(); i++) {
+            String name = PuzzleLessons.nameOfCheck(i);
+            spec.commandLine().getOut().printf("%nNext: %s%n", name);
+            all = all.and(name, play(checks.get(i), text));
+        }
+        spec.commandLine()
+                .getOut()
+                .printf(
+                        "%nAll solutions and remedies: %d of %s held.%n",
+                        all.facts().size() - all.wrong().size(),
+                        Quantity.of(all.facts().size(), "fact"));
+        return all;
+    }
 
-/// A server may lack the libraries that JavaFX needs for text. Its facts are still checked.
+    /// A server may lack the libraries that JavaFX needs for text. Its facts are still checked.
     private boolean canDraw() {
         Optional<String> why = HeadlessDrawing.whyImpossible();
         why.ifPresent(reason ->

@@ -1,10 +1,10 @@
 package dev.vitrine.cli;
 
-import dev.vitrine.lesson.PuzzleLessons;
 import dev.vitrine.lesson.Diagnosis;
 import dev.vitrine.lesson.FactResult;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.PuzzleLessons;
 import dev.vitrine.lesson.Quantity;
 import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.run.player.Audience;
@@ -125,29 +125,39 @@ final class Rehearse implements Callable<Integer> {
 
     private boolean rehearse(List<Lesson> read, Rehearsal rehearsal) throws InterruptedException {
         List<Runs> all = new ArrayList<>();
-for (Lesson lesson : read) {
- if (lesson.isPuzzle()) {
-  List<Lesson> checks = new PuzzleLessons(lesson).checks();
-  for (int i = 0; i < checks.size(); i++) { all.add(start(lesson.id() + ", " + PuzzleLessons.nameOfCheck(i), checks.get(i), rehearsal)); }
- } else { all.add(start(lesson.id(), lesson, rehearsal)); }
-}
-boolean held = true;
-for (Runs each : all) { held &= print(each.name(), each.lesson(), each.outcomes()); }
-return held;
-}
-
-private record Runs(String name, Lesson lesson, List<Future<Outcome>> outcomes) {}
-
-private Runs start(String name, Lesson lesson, Rehearsal rehearsal) {
-            List<Future<Outcome>> runs = new ArrayList<>();
-            for (int i = 0; i < times; i++) {
-                runs.add(
-                        rehearsal.play(
-                                lesson.inCase(caseOf(i)),
-                                timings == null ? lesson.timings() : timings,
-                                _ -> lecturer()));
+        for (Lesson lesson : read) {
+            if (lesson.isPuzzle()) {
+                List<Lesson> checks = new PuzzleLessons(lesson).checks();
+                for (int i = 0; i < checks.size(); i++) {
+                    all.add(
+                            start(
+                                    lesson.id() + ", " + PuzzleLessons.nameOfCheck(i),
+                                    checks.get(i),
+                                    rehearsal));
+                }
+            } else {
+                all.add(start(lesson.id(), lesson, rehearsal));
             }
-            return new Runs(name, lesson, runs);
+        }
+        boolean held = true;
+        for (Runs each : all) {
+            held &= print(each.name(), each.lesson(), each.outcomes());
+        }
+        return held;
+    }
+
+    private record Runs(String name, Lesson lesson, List<Future<Outcome>> outcomes) {}
+
+    private Runs start(String name, Lesson lesson, Rehearsal rehearsal) {
+        List<Future<Outcome>> runs = new ArrayList<>();
+        for (int i = 0; i < times; i++) {
+            runs.add(
+                    rehearsal.play(
+                            lesson.inCase(caseOf(i)),
+                            timings == null ? lesson.timings() : timings,
+                            _ -> lecturer()));
+        }
+        return new Runs(name, lesson, runs);
     }
 
     /// Without `--case`, each run of a diagnosis has the next case.
@@ -165,7 +175,8 @@ private Runs start(String name, Lesson lesson, Rehearsal rehearsal) {
     }
 
     /// Waits until a lesson has been played the last time, and prints the results.
-    private boolean print(String name, Lesson lesson, List<Future<Outcome>> all) throws InterruptedException {
+    private boolean print(String name, Lesson lesson, List<Future<Outcome>> all)
+            throws InterruptedException {
         LongSummaryStatistics tookMs = new LongSummaryStatistics();
         Map<String, Integer> wrong = new LinkedHashMap<>();
         Map<String, Set<String>> answers = new TreeMap<>();
@@ -183,7 +194,8 @@ private Runs start(String name, Lesson lesson, Rehearsal rehearsal) {
         PrintWriter out = spec.commandLine().getOut();
         out.printf(
                 "%s: held %d of %s, in %.1f to %.1f s%n",
-                name, held,
+                name,
+                held,
                 Quantity.of(all.size(), "time"),
                 tookMs.getMin() / MS_PER_SECOND,
                 tookMs.getMax() / MS_PER_SECOND);

@@ -86,5 +86,8 @@ public record Expectation(
         return when == When.ALWAYS || when == When.NEVER;
     }
 
-Expectation withId(String other) { return new Expectation(other, text, when, condition, withinMs, otherwise, because, values, references); }
+    Expectation withId(String other) {
+        return new Expectation(
+                other, text, when, condition, withinMs, otherwise, because, values, references);
+    }
 }

@@ -86,5 +86,17 @@ public record FactResult(
         return new FactResult(fact, false, false, "the lesson did not get this far", 0, "");
     }
 
-FactResult withId(String id) { return new FactResult(fact.withId(id), reached, holds, found, afterMs, otherwise, references, because, falsePart, findings); }
+    FactResult withId(String id) {
+        return new FactResult(
+                fact.withId(id),
+                reached,
+                holds,
+                found,
+                afterMs,
+                otherwise,
+                references,
+                because,
+                falsePart,
+                findings);
+    }
 }

@@ -1,8 +1,8 @@
 package dev.vitrine.lesson;
 
-import java.util.stream.Stream;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /// How a lesson ended.
 ///
@@ -28,13 +28,23 @@ public record Outcome(
         return facts.stream().filter(fact -> !fact.holds()).toList();
     }
 
-/// With the results of a further run of the same file, which asks nothing.
-///
-/// @param name of that run; it keeps the ids of the facts apart
-public Outcome and(String name, Outcome other) {
- return new Outcome(lesson, timings,
-  Stream.concat(facts.stream(), other.facts.stream().map(each -> each.withId(each.fact().id() + " of " + name))).toList(),
-  answers, broken.isEmpty() && !other.broken.isEmpty() ? "in " + name + ", " + other.broken : broken,
-  Stream.concat(uncaused.stream(), other.uncaused.stream()).toList(), tookMs + other.tookMs);
-}
+    /// With the results of a further run of the same file, which asks nothing.
+    ///
+    /// @param name of that run; it keeps the ids of the facts apart
+    public Outcome and(String name, Outcome other) {
+        return new Outcome(
+                lesson,
+                timings,
+                Stream.concat(
+                                facts.stream(),
+                                other.facts.stream()
+                                        .map(each -> each.withId(each.fact().id() + " of " + name)))
+                        .toList(),
+                answers,
+                broken.isEmpty() && !other.broken.isEmpty()
+                        ? "in " + name + ", " + other.broken
+                        : broken,
+                Stream.concat(uncaused.stream(), other.uncaused.stream()).toList(),
+                tookMs + other.tookMs);
+    }
 }

@@ -121,9 +121,11 @@ public record PuzzleLessons(Lesson lesson) {
     }
 
     /// What reports call one of the [#checks]: `solution 1`, `remedy 1`, `solution 2`.
-public static String nameOfCheck(int index) { return (index % 2 == 0 ? "solution " : "remedy ") + (index / 2 + 1); }
+    public static String nameOfCheck(int index) {
+        return (index % 2 == 0 ? "solution " : "remedy ") + (index / 2 + 1);
+    }
 
-/// The clients of a puzzle never rest, so each picture varies.
+    /// The clients of a puzzle never rest, so each picture varies.
     private static Step step(Step move, long pauseMs, List<Expectation> facts, String explanation) {
         Guidance own = move.guidance();
         return new Step(

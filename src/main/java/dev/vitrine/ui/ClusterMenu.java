@@ -1,12 +1,11 @@
 package dev.vitrine.ui;
 
-import org.jspecify.annotations.Nullable;
-import dev.vitrine.ui.model.Catalogue;
-import dev.vitrine.ui.course.Lessons;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.run.saved.KeptClusters;
+import dev.vitrine.ui.course.Lessons;
 import dev.vitrine.ui.course.MyClusters;
+import dev.vitrine.ui.model.Catalogue;
 import dev.vitrine.ui.model.StartingPoint;
 import dev.vitrine.ui.run.CurrentSession;
 import dev.vitrine.ui.run.Session;
@@ -20,6 +19,8 @@ import javafx.scene.control.Menu;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 
+import org.jspecify.annotations.Nullable;
+
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
@@ -30,7 +31,7 @@ import java.util.stream.Stream;
 final class ClusterMenu {
     @FXML private Menu all;
     @FXML private Menu fresh;
-@FXML private Menu puzzles;
+    @FXML private Menu puzzles;
     @FXML private Menu continuing;
     @FXML private Menu deleting;
     @FXML private MenuItem save;
@@ -43,7 +44,8 @@ final class ClusterMenu {
     ClusterMenu(MyClusters clusters, Overlays overlays, Lessons lessons) {
         this.clusters = clusters;
         Fxml.load("cluster-menu.fxml", this);
-        this.lessons = lessons; lessons.catalogueProperty().subscribe(this::listPuzzles);
+        this.lessons = lessons;
+        lessons.catalogueProperty().subscribe(this::listPuzzles);
         fresh.getItems().setAll(startingPoints());
         save.setOnAction(_ -> clusters.save());
         open.setOnAction(_ -> clusters.open());
@@ -53,21 +55,21 @@ final class ClusterMenu {
     }
 
     private void listPuzzles(@Nullable Catalogue course) {
- List<Catalogue.Entry> found = course == null ? List.of() : course.puzzles();
- puzzles.setVisible(!found.isEmpty());
- puzzles.getItems().setAll(found.stream().map(this::itemOf).toList());
-}
+        List<Catalogue.Entry> found = course == null ? List.of() : course.puzzles();
+        puzzles.setVisible(!found.isEmpty());
+        puzzles.getItems().setAll(found.stream().map(this::itemOf).toList());
+    }
 
-/// It has the goal, because the titles repeat the name of the menu.
-private MenuItem itemOf(Catalogue.Entry puzzle) {
- MenuItem item = new MenuItem((puzzle.progress().done() ? "✓ " : "") + puzzle.summary());
- item.setMnemonicParsing(false);
- item.setId("puzzles-" + puzzle.id());
- item.setOnAction(_ -> lessons.start(puzzle.file(), 1));
- return item;
-}
+    /// It has the goal, because the titles repeat the name of the menu.
+    private MenuItem itemOf(Catalogue.Entry puzzle) {
+        MenuItem item = new MenuItem((puzzle.progress().done() ? "✓ " : "") + puzzle.summary());
+        item.setMnemonicParsing(false);
+        item.setId("puzzles-" + puzzle.id());
+        item.setOnAction(_ -> lessons.start(puzzle.file(), 1));
+        return item;
+    }
 
-private void list(Menu menu, Consumer<Path> action) {
+    private void list(Menu menu, Consumer<Path> action) {
         menu.disableProperty().bind(Bindings.isEmpty(menu.getItems()));
         clusters.others()
                 .subscribe(() -> {

@@ -368,14 +368,27 @@ final class AnswersTest {
                 .endsWith("  1.3     1 of 1   " + now, "  1.3 old   2 of 2   " + old);
     }
 
-@Test void puzzlesCountApartFromLessons() throws IOException {
- sheet("a", "Ann", answer("1.1", "5", false));
- var ben = new AnswerSheet("Ben", "", null, List.of(), List.of("same-key", "break-one-cook", "break-unknown"), List.of(), List.of());
- Files.writeString(folder.resolve("b.json"), ben.write());
- Path csv = folder.resolve("class.csv");
+    @Test
+    void puzzlesCountApartFromLessons() throws IOException {
+        sheet("a", "Ann", answer("1.1", "5", false));
+        var ben =
+                new AnswerSheet(
+                        "Ben",
+                        "",
+                        null,
+                        List.of(),
+                        List.of("same-key", "break-one-cook", "break-unknown"),
+                        List.of(),
+                        List.of());
+        Files.writeString(folder.resolve("b.json"), ben.write());
+        Path csv = folder.resolve("class.csv");
 
- assertThat(answers(folder.toString(), "--csv", csv.toString())).isZero();
+        assertThat(answers(folder.toString(), "--csv", csv.toString())).isZero();
 
- assertThat(Files.readString(csv).replace(';', ',')).contains("tests passed,puzzles solved,break-one-cook solved,", "Ann,,0,1,0,0,0,0,,", "Ben,,0,0,2,0,0,1,1,");
-}
+        assertThat(Files.readString(csv).replace(';', ','))
+                .contains(
+                        "tests passed,puzzles solved,break-one-cook solved,",
+                        "Ann,,0,1,0,0,0,0,,",
+                        "Ben,,0,0,2,0,0,1,1,");
+    }
 }

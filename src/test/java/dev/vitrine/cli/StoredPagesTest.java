@@ -1,7 +1,5 @@
 package dev.vitrine.cli;
 
-import dev.vitrine.run.player.Audience;
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -10,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.vitrine.Sweep;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.run.player.Audience;
 import dev.vitrine.support.text.BackToEnglish;
 import dev.vitrine.support.text.Texts;
 import dev.vitrine.ui.draw.HeadlessDrawing;
@@ -29,6 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -50,11 +50,16 @@ final class StoredPagesTest {
                         .flatMap(id -> Stream.of(Arguments.of(id, "en"), Arguments.of(id, "de")));
     }
 
-    private static String handout(String id, String language) throws InterruptedException { return handout(id, language, LessonSheet.Content.ANSWERS); }
+    private static String handout(String id, String language) throws InterruptedException {
+        return handout(id, language, LessonSheet.Content.ANSWERS);
+    }
 
-private static String handout(String id, String language, LessonSheet.Content content) throws InterruptedException {
-LessonLibrary library = library(language); try (PlayedLesson played = Source.shipped(id).open(library)) { LessonSheet.Writer writer = new LessonSheet(played.lesson(), library, content)
-                            .writer(played);
+    private static String handout(String id, String language, LessonSheet.Content content)
+            throws InterruptedException {
+        LessonLibrary library = library(language);
+        try (PlayedLesson played = Source.shipped(id).open(library)) {
+            LessonSheet.Writer writer =
+                    new LessonSheet(played.lesson(), library, content).writer(played);
             played.play(writer.audience());
             return writer.page().get();
         }
@@ -137,24 +142,55 @@ LessonLibrary library = library(language); try (PlayedLesson played = Source.shi
         }
     }
 
-@Test void handoutOfAPuzzleHasASolutionOnlyAfterItsHints() throws InterruptedException {
- String page = handout("break-lost-order", "en");
+    @Test
+    void handoutOfAPuzzleHasASolutionOnlyAfterItsHints() throws InterruptedException {
+        String page = handout("break-lost-order", "en");
 
- assertThat(page).containsSubsequence("Your goal", "Hint 3 of 3", "One solution", "We cut broker 1", "acks → all", "The cost");
- assertThat(List.of(page.substring(0, page.indexOf("Hint 1 of 3")), handout("break-lost-order", "en", LessonSheet.Content.QUESTIONS)))
-  .allSatisfy(task -> assertThat(task).contains("Your goal", "#picture-1").doesNotContain("Hint 1", "acks=1", "We cut", "The cost", "picture-2"));
-}
+        assertThat(page)
+                .containsSubsequence(
+                        "Your goal",
+                        "Hint 3 of 3",
+                        "One solution",
+                        "We cut broker 1",
+                        "acks → all",
+                        "The cost");
+        assertThat(
+                        List.of(
+                                page.substring(0, page.indexOf("Hint 1 of 3")),
+                                handout("break-lost-order", "en", LessonSheet.Content.QUESTIONS)))
+                .allSatisfy(task ->
+                        assertThat(task)
+                                .contains("Your goal", "#picture-1")
+                                .doesNotContain(
+                                        "Hint 1", "acks=1", "We cut", "The cost", "picture-2"));
+    }
 
-@Test void pageOfAPuzzleShowsASolutionAfterItsHintsAndDoesNotCount(@TempDir Path folder) throws Exception {
- LessonLibrary library = library("en");
- Path file = folder.resolve("page.html");
- try (PlayedLesson played = Source.shipped("break-lost-order").open(library); LessonFilming filming = new LessonFilming(new Audience() {}, played, library)) {
-  played.play(filming);
-  Files.writeString(file, filming.page().write(handout("break-lost-order", "en", LessonSheet.Content.QUESTIONS), CourseLinks.NONE));
- }
- String page = Browser.unpacked(file);
+    @Test
+    void pageOfAPuzzleShowsASolutionAfterItsHintsAndDoesNotCount(@TempDir Path folder)
+            throws Exception {
+        LessonLibrary library = library("en");
+        Path file = folder.resolve("page.html");
+        try (PlayedLesson played = Source.shipped("break-lost-order").open(library);
+                LessonFilming filming = new LessonFilming(new Audience() {}, played, library)) {
+            played.play(filming);
+            Files.writeString(
+                    file,
+                    filming.page()
+                            .write(
+                                    handout(
+                                            "break-lost-order",
+                                            "en",
+                                            LessonSheet.Content.QUESTIONS),
+                                    CourseLinks.NONE));
+        }
+        String page = Browser.unpacked(file);
 
- assertThat(Stream.of("\"counts\":false", "Show a solution", "Hint 3 of 3", "We cut").map(page::indexOf)).doesNotContain(-1).isSorted();
- assertThat(Files.readString(file)).containsSubsequence("id=\"ending\"", "acks → all", "The cost");
-}
+        assertThat(
+                        Stream.of("\"counts\":false", "Show a solution", "Hint 3 of 3", "We cut")
+                                .map(page::indexOf))
+                .doesNotContain(-1)
+                .isSorted();
+        assertThat(Files.readString(file))
+                .containsSubsequence("id=\"ending\"", "acks → all", "The cost");
+    }
 }

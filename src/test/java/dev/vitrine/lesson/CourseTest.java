@@ -83,7 +83,9 @@ final class CourseTest {
                 wrong.add(lesson.id() + " has " + lesson.steps() + " steps");
             }
             // In a challenge and in a puzzle, the student makes all changes.
-if (!lesson.isChallenge() && !lesson.isPuzzle() && steps(lesson).stream().noneMatch(step -> step.guidance().isStudentsTurn())) {
+            if (!lesson.isChallenge()
+                    && !lesson.isPuzzle()
+                    && steps(lesson).stream().noneMatch(step -> step.guidance().isStudentsTurn())) {
                 wrong.add(lesson.id() + " gives the student no turn");
             }
         }
@@ -97,7 +99,8 @@ if (!lesson.isChallenge() && !lesson.isPuzzle() && steps(lesson).stream().noneMa
         for (Lesson lesson : lessons(SHIPPED.in(language))) {
             List<String> all = new ArrayList<>(texts(lesson.challenge(), lesson));
             steps(lesson).forEach(step -> all.addAll(texts(step)));
-            all.addAll(lesson.learnt()); all.addAll(textsOfPuzzle(lesson));
+            all.addAll(lesson.learnt());
+            all.addAll(textsOfPuzzle(lesson));
             for (String text : all) {
                 List<String> sentences = List.of(SENTENCE_END.split(text));
                 if (sentences.size() > SENTENCES_MAX
@@ -122,22 +125,29 @@ if (!lesson.isChallenge() && !lesson.isPuzzle() && steps(lesson).stream().noneMa
     }
 
     /// All that a puzzle says; nothing for another lesson.
-private static List<String> textsOfPuzzle(Lesson lesson) {
- Puzzle puzzle = lesson.puzzle();
- if (puzzle == null) { return List.of(); }
- List<String> texts = new ArrayList<>(puzzle.hints());
- texts.addAll(List.of(lesson.title(), lesson.subtitle(), puzzle.success()));
- texts.addAll(lesson.learnt());
- puzzle.forbidden().forEach(rule -> texts.add(rule.why()));
- puzzle.prevention().remedies().forEach(each -> texts.addAll(List.of(each.explanation(), each.cost())));
- texts.addAll(List.of(lesson.summary(), lesson.watchFor(), puzzle.prevention().task()));
- texts.addAll(puzzle.prevention().hints());
- puzzle.prevention().facts().forEach(fact -> texts.addAll(List.of(fact.text(), fact.otherwise())));
- puzzle.solutions().forEach(each -> each.moves().forEach(move -> texts.addAll(texts(move.step()))));
- return texts;
-}
+    private static List<String> textsOfPuzzle(Lesson lesson) {
+        Puzzle puzzle = lesson.puzzle();
+        if (puzzle == null) {
+            return List.of();
+        }
+        List<String> texts = new ArrayList<>(puzzle.hints());
+        texts.addAll(List.of(lesson.title(), lesson.subtitle(), puzzle.success()));
+        texts.addAll(lesson.learnt());
+        puzzle.forbidden().forEach(rule -> texts.add(rule.why()));
+        puzzle.prevention()
+                .remedies()
+                .forEach(each -> texts.addAll(List.of(each.explanation(), each.cost())));
+        texts.addAll(List.of(lesson.summary(), lesson.watchFor(), puzzle.prevention().task()));
+        texts.addAll(puzzle.prevention().hints());
+        puzzle.prevention()
+                .facts()
+                .forEach(fact -> texts.addAll(List.of(fact.text(), fact.otherwise())));
+        puzzle.solutions()
+                .forEach(each -> each.moves().forEach(move -> texts.addAll(texts(move.step()))));
+        return texts;
+    }
 
-private static int words(String sentence) {
+    private static int words(String sentence) {
         return sentence.split("\\s+").length;
     }
 
@@ -221,8 +231,8 @@ private static int words(String sentence) {
                 .filteredOn(part -> parts.contains(part.title()))
                 .hasSameSizeAs(parts)
                 .allSatisfy(part -> ids.addAll(part.lessons()));
-// A puzzle has no last page. The lesson that explains it has the program.
-LESSONS.stream().filter(Lesson::isPuzzle).map(Lesson::id).forEach(ids::remove);
+        // A puzzle has no last page. The lesson that explains it has the program.
+        LESSONS.stream().filter(Lesson::isPuzzle).map(Lesson::id).forEach(ids::remove);
         for (String id : ids) {
             Path file = SHIPPED.find(id).orElseThrow();
             CodePage page = SHIPPED.read(file).code();
@@ -281,19 +291,23 @@ LESSONS.stream().filter(Lesson::isPuzzle).map(Lesson::id).forEach(ids::remove);
         assertThat(early).isEmpty();
     }
 
-    @Test void noPuzzleUsesATermBeforeItIsIntroduced() {
- Set<Term> unknown = EnumSet.allOf(Term.class);
- List<String> early = new ArrayList<>();
- for (Lesson lesson : LESSONS) {
-  for (String text : textsOfPuzzle(lesson)) {
-   unknown.stream().filter(term -> pattern(term).matcher(text).find()).forEach(term -> early.add(lesson.id() + " uses " + term.word() + ": " + text));
-  }
-  lesson.introduces().forEach(unknown::remove);
- }
- assertThat(early).isEmpty();
-}
+    @Test
+    void noPuzzleUsesATermBeforeItIsIntroduced() {
+        Set<Term> unknown = EnumSet.allOf(Term.class);
+        List<String> early = new ArrayList<>();
+        for (Lesson lesson : LESSONS) {
+            for (String text : textsOfPuzzle(lesson)) {
+                unknown.stream()
+                        .filter(term -> pattern(term).matcher(text).find())
+                        .forEach(term ->
+                                early.add(lesson.id() + " uses " + term.word() + ": " + text));
+            }
+            lesson.introduces().forEach(unknown::remove);
+        }
+        assertThat(early).isEmpty();
+    }
 
-/// The term as a word, also in the plural; of `in-sync replicas (ISR)` the part in brackets.
+    /// The term as a word, also in the plural; of `in-sync replicas (ISR)` the part in brackets.
     private static Pattern pattern(Term term) {
         String word = term.word();
         String name =
@@ -361,9 +375,11 @@ LESSONS.stream().filter(Lesson::isPuzzle).map(Lesson::id).forEach(ids::remove);
         List<Lesson> german = new ArrayList<>(lessons(SHIPPED.in("de")));
         german.add(SHIPPED.in("de").read(SHIPPED.welcome().orElseThrow()));
         for (Lesson lesson : german) {
-if (lesson.isPuzzle()) {
-// It plays on the stage of free play, which has no translated names.
-assertThat(lesson.names().byId()).as(lesson.id()).isEmpty(); continue; }
+            if (lesson.isPuzzle()) {
+                // It plays on the stage of free play, which has no translated names.
+                assertThat(lesson.names().byId()).as(lesson.id()).isEmpty();
+                continue;
+            }
             assertThat(lesson.clientsAndGroups())
                     .as(lesson.id())
                     .filteredOn(id -> lesson.names().of(id).equals(id))

@@ -203,8 +203,8 @@ final class FirstLessonsJourneyTest {
             return LESSONS.files().stream()
                     .map(LESSONS::read)
                     .filter(lesson -> !lesson.isChallenge())
-// In the window, a puzzle has no steps.
-.filter(lesson -> !lesson.isPuzzle())
+                    // In the window, a puzzle has no steps.
+                    .filter(lesson -> !lesson.isPuzzle())
                     .map(lesson -> Arguments.of(lesson.id(), true));
         }
         return inBothWays(wanted);

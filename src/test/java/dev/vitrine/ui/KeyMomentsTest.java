@@ -63,7 +63,7 @@ final class KeyMomentsTest {
         for (Path file : SHIPPED.files()) {
             Lesson lesson = SHIPPED.read(file);
             // The lesson view shows no step of a puzzle.
-if (!lesson.isChallenge() && !lesson.isPuzzle()) {
+            if (!lesson.isChallenge() && !lesson.isPuzzle()) {
                 all.add(lesson.id());
             }
         }

@@ -48,8 +48,8 @@ final class LastPageTest {
                         return Sweep.lessons(library).stream()
                                 .map(library::read)
                                 .filter(lesson -> !lesson.isChallenge())
-// A puzzle ends in its bar, without a last page.
-.filter(lesson -> !lesson.isPuzzle())
+                                // A puzzle ends in its bar, without a last page.
+                                .filter(lesson -> !lesson.isPuzzle())
                                 .flatMap(lesson -> faults(lesson, screen).stream())
                                 .toList();
                     } finally {

@@ -1,6 +1,5 @@
 package dev.vitrine.ui;
 
-import dev.vitrine.lesson.PuzzleLessons;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.Sweep;
@@ -8,6 +7,7 @@ import dev.vitrine.lesson.Challenge;
 import dev.vitrine.lesson.FactResult;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Step;
+import dev.vitrine.lesson.PuzzleLessons;
 import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.model.projection.snapshot.Snapshot;
@@ -113,11 +113,12 @@ final class LessonFitsTest {
                             lesson.challenge() == null
                                     ? faults(lesson, width, height)
                                     : faults(lesson, lesson.challenge(), width, height)));
-if (lesson.isPuzzle()) {
- PuzzleLessons of = new PuzzleLessons(lesson);
- Lesson prevention = of.prevention(of.puzzle().solutions().getFirst());
- found.addAll(Fx.on(() -> faults(prevention, prevention.challenge(), width, height)));
-}
+            if (lesson.isPuzzle()) {
+                PuzzleLessons of = new PuzzleLessons(lesson);
+                Lesson prevention = of.prevention(of.puzzle().solutions().getFirst());
+                found.addAll(
+                        Fx.on(() -> faults(prevention, prevention.challenge(), width, height)));
+            }
         }
         assertThat(found).isEmpty();
     }

@@ -29,7 +29,8 @@ final class LessonsBench {
                 library.files().stream()
                         .map(library::read)
                         .filter(lesson ->
-                                !lesson.isChallenge() && !lesson.isPuzzle()
+                                !lesson.isChallenge()
+                                        && !lesson.isPuzzle()
                                         && !lesson.isExercise()
                                         && lesson.diagnosis() == null)
                         .toList();

@@ -1,32 +1,54 @@
 package dev.vitrine.ui;
 
-import javafx.scene.control.MenuItem;
-import javafx.scene.control.MenuButton;
-import org.junit.jupiter.api.Test;
-import javafx.scene.control.Menu;
-import java.nio.file.Path;
 import static org.assertj.core.api.Assertions.assertThat;
-import dev.vitrine.run.player.replay.PuzzleAttempt;
-import org.junit.jupiter.api.Tag;
-import dev.vitrine.lesson.file.LessonLibrary;
+
 import dev.vitrine.Sweep;
+import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.run.player.replay.PuzzleAttempt;
+
+import javafx.scene.control.Menu;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import java.nio.file.Path;
 import java.util.List;
-@Tag("slow") @Tag(Sweep.ONLY_WHOLE)
+
+@Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class PuzzleMenuTest {
- @Test void freePlayOffersThePuzzlesAndMarksASolvedOne() {
-  try (OpenWindow open = OpenWindow.ofThreeBrokers(0, new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH))) {
-   Await.until("eight puzzles", () -> items(open).size() == 8);
-   assertThat(Fx.on(() -> items(open))).noneMatch(each -> each.startsWith("✓"));
+    @Test
+    void freePlayOffersThePuzzlesAndMarksASolvedOne() {
+        try (OpenWindow open =
+                OpenWindow.ofThreeBrokers(
+                        0, new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH))) {
+            Await.until("eight puzzles", () -> items(open).size() == 8);
+            assertThat(Fx.on(() -> items(open))).noneMatch(each -> each.startsWith("✓"));
 
-   open.choose("puzzles-break-two-leaders");
-   Await.until("the puzzle", () -> open.window().lessons().puzzle().stateProperty().get().phase() == PuzzleAttempt.Phase.SOLVING);
-   open.offer("broker-1", "network", "cut-from-brokers");
+            open.choose("puzzles-break-two-leaders");
+            Await.until(
+                    "the puzzle",
+                    () ->
+                            open.window().lessons().puzzle().stateProperty().get().phase()
+                                    == PuzzleAttempt.Phase.SOLVING);
+            open.offer("broker-1", "network", "cut-from-brokers");
 
-   Await.until("its mark", () -> items(open).stream().anyMatch(each -> each.startsWith("✓ Make two brokers")));
-  }
- }
+            Await.until(
+                    "its mark",
+                    () ->
+                            items(open).stream()
+                                    .anyMatch(each -> each.startsWith("✓ Make two brokers")));
+        }
+    }
 
- private static List<String> items(OpenWindow open) {
-  return open.window().scene().getRoot().lookupAll(".menu-button").stream().flatMap(button -> ((MenuButton) button).getItems().stream()).filter(item -> "puzzles".equals(item.getId())).flatMap(menu -> ((Menu) menu).getItems().stream()).map(MenuItem::getText).toList();
- }
+    private static List<String> items(OpenWindow open) {
+        return open.window().scene().getRoot().lookupAll(".menu-button").stream()
+                .flatMap(button -> ((MenuButton) button).getItems().stream())
+                .filter(item -> "puzzles".equals(item.getId()))
+                .flatMap(menu -> ((Menu) menu).getItems().stream())
+                .map(MenuItem::getText)
+                .toList();
+    }
 }

@@ -35,7 +35,8 @@ final class RestartBench {
         try (OpenWindow open = OpenWindow.ofThreeBrokers()) {
             for (Path file : library.files()) {
                 Lesson lesson = LessonReader.read(file);
-                if (!lesson.isPuzzle() && (args.length == 0 || List.of(args).contains(lesson.id()))) {
+                if (!lesson.isPuzzle()
+                        && (args.length == 0 || List.of(args).contains(lesson.id()))) {
                     measure(open, lesson);
                 }
             }

@@ -1,6 +1,5 @@
 package dev.vitrine.classroom.handin;
 
-import java.util.Set;
 import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.lesson.file.AnswerSheet.Entry;
 import dev.vitrine.support.failure.CommandException;
@@ -10,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -24,8 +24,9 @@ public final class ClassTable {
     /// @param students at least one
     /// @param isChecked whether a course has judged their work
     /// @param puzzles the ids of the finished lessons that are puzzles
-/// @return the headings, and then the students
-    public static List<List<?>> rows(List<Student> students, boolean isChecked, Set<String> puzzles) {
+    /// @return the headings, and then the students
+    public static List<List<?>> rows(
+            List<Student> students, boolean isChecked, Set<String> puzzles) {
         List<Map<String, Integer>> results =
                 students.stream().map(each -> byLesson(each.sheet(), puzzles)).toList();
         TreeSet<String> columns = new TreeSet<>();
@@ -49,14 +50,17 @@ public final class ClassTable {
         return rows;
     }
 
-    private static Map<String, Object> sums(Student student, boolean isChecked, Set<String> puzzles) {
+    private static Map<String, Object> sums(
+            Student student, boolean isChecked, Set<String> puzzles) {
         AnswerSheet sheet = student.sheet();
         Map<String, Object> cells = new LinkedHashMap<>();
         cells.put("name", sheet.name());
         cells.put("date", Objects.toString(sheet.date(), ""));
         cells.put("right", sheet.right());
         cells.put("answered", sheet.answers().size());
-        cells.put("lessons finished", sheet.finished().stream().filter(id -> !puzzles.contains(id)).count());
+        cells.put(
+                "lessons finished",
+                sheet.finished().stream().filter(id -> !puzzles.contains(id)).count());
         cells.put("challenges solved", sheet.challenges().size());
         cells.put(
                 "tests passed",
@@ -65,8 +69,11 @@ public final class ClassTable {
             cells.put("not checked", student.unchecked().size());
             cells.put("corrected", student.corrected().size());
         }
-// It comes last, so that the other sums keep their columns.
-if (!puzzles.isEmpty()) { cells.put("puzzles solved", puzzles.stream().filter(sheet.finished()::contains).count()); }
+        // It comes last, so that the other sums keep their columns.
+        if (!puzzles.isEmpty()) {
+            cells.put(
+                    "puzzles solved", puzzles.stream().filter(sheet.finished()::contains).count());
+        }
         return cells;
     }
 
@@ -79,8 +86,10 @@ if (!puzzles.isEmpty()) { cells.put("puzzles solved", puzzles.stream().filter(sh
                 cells.put(each.lesson() + " case", each.caseNumber());
             }
         }
-        sheet.finished().stream().filter(puzzles::contains).forEach(id -> cells.put(id + " solved", 1));
-sheet.challenges().forEach(each -> cells.put(each.lesson() + " solved", 1));
+        sheet.finished().stream()
+                .filter(puzzles::contains)
+                .forEach(id -> cells.put(id + " solved", 1));
+        sheet.challenges().forEach(each -> cells.put(each.lesson() + " solved", 1));
         sheet.exercises()
                 .forEach(each -> cells.put(each.lesson() + " tests passed", each.passed()));
         return cells;

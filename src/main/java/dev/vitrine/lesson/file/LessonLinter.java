@@ -1,7 +1,5 @@
 package dev.vitrine.lesson.file;
 
-import dev.vitrine.lesson.PuzzleLessons;
-import dev.vitrine.lesson.Puzzle;
 import dev.vitrine.engine.config.BrokerSettings;
 import dev.vitrine.engine.config.Setting;
 import dev.vitrine.engine.config.Settings;
@@ -14,6 +12,8 @@ import dev.vitrine.lesson.FaultTemplate;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Chapter;
 import dev.vitrine.lesson.Lesson.Step;
+import dev.vitrine.lesson.Puzzle;
+import dev.vitrine.lesson.PuzzleLessons;
 import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Sign;
@@ -108,8 +108,11 @@ final class LessonLinter {
         if (diagnosis != null) {
             linter.checkCases(lesson, diagnosis, explained);
         }
-        if (lesson.isPuzzle()) { linter.checkSolutions(new PuzzleLessons(lesson)); }
-for (Chapter each : diagnosis == null && !lesson.isPuzzle() ? lesson.chapters() : List.<Chapter>of()) {
+        if (lesson.isPuzzle()) {
+            linter.checkSolutions(new PuzzleLessons(lesson));
+        }
+        for (Chapter each :
+                diagnosis == null && !lesson.isPuzzle() ? lesson.chapters() : List.<Chapter>of()) {
             Set<Expression> known = Set.of();
             int number = 0;
             for (Step step : each.steps()) {
@@ -173,21 +176,27 @@ for (Chapter each : diagnosis == null && !lesson.isPuzzle() ? lesson.chapters() 
     }
 
     private void checkSolutions(PuzzleLessons of) {
- int number = 0;
- for (Puzzle.Solution each : of.puzzle().solutions()) {
-  Place place = new Place("puzzle", "solutions", number++);
-  Lesson solved = of.solved(each);
-  for (int move = 0; move < each.moves().size(); move++) {
-   // The first step only tells the goal.
-   checkStep(solved.allSteps().get(move + 1), clients(solved), place.then("moves", move));
-  }
-  if (of.puzzle().prevention().remedyOf(each.remedy()).isEmpty()) {
-   add(place.then("remedy"), "none of the \"remedies\" fits these values, so a page cannot say what they cost");
-  }
- }
-}
+        int number = 0;
+        for (Puzzle.Solution each : of.puzzle().solutions()) {
+            Place place = new Place("puzzle", "solutions", number++);
+            Lesson solved = of.solved(each);
+            for (int move = 0; move < each.moves().size(); move++) {
+                // The first step only tells the goal.
+                checkStep(
+                        solved.allSteps().get(move + 1),
+                        clients(solved),
+                        place.then("moves", move));
+            }
+            if (of.puzzle().prevention().remedyOf(each.remedy()).isEmpty()) {
+                add(
+                        place.then("remedy"),
+                        "none of the \"remedies\" fits these values, so a page cannot say what they"
+                                + " cost");
+            }
+        }
+    }
 
-private void checkStep(Step step, Set<String> clients, Place place) {
+    private void checkStep(Step step, Set<String> clients, Place place) {
         checkNow(step, place);
         checkPins(step, place);
         checkPause(step, place);

@@ -1,9 +1,9 @@
 package dev.vitrine.lesson.file;
 
-import dev.vitrine.lesson.Puzzle;
 import dev.vitrine.lesson.Diagnosis;
 import dev.vitrine.lesson.GlossaryTerm;
 import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.Puzzle;
 import dev.vitrine.lesson.Quantity;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.json.Json;
@@ -159,8 +159,14 @@ public final class LessonValidator {
                             Quantity.of(read.facts().size(), "fact"));
         }
         Puzzle puzzle = read.puzzle();
-if (puzzle != null) { return "a puzzle of at most %s, with %s and %s".formatted(Quantity.of(puzzle.movesMax(), "move"), Quantity.of(puzzle.hints().size(), "hint"), Quantity.of(puzzle.solutions().size(), "solution")); }
-Diagnosis diagnosis = read.diagnosis();
+        if (puzzle != null) {
+            return "a puzzle of at most %s, with %s and %s"
+                    .formatted(
+                            Quantity.of(puzzle.movesMax(), "move"),
+                            Quantity.of(puzzle.hints().size(), "hint"),
+                            Quantity.of(puzzle.solutions().size(), "solution"));
+        }
+        Diagnosis diagnosis = read.diagnosis();
         if (diagnosis != null) {
             // The variants of a case have the same mistakes.
             List<String> once = warnings.stream().distinct().toList();

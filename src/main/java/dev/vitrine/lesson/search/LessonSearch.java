@@ -72,7 +72,8 @@ public final class LessonSearch {
         List<Step> steps =
                 lesson.chapters().stream().flatMap(chapter -> chapter.steps().stream()).toList();
         boolean isPractice =
-                lesson.isChallenge() || lesson.isPuzzle()
+                lesson.isChallenge()
+                        || lesson.isPuzzle()
                         || lesson.isExercise()
                         || (lesson.diagnosis() == null
                                 && steps.stream()

@@ -109,8 +109,13 @@ public final class Lessons {
         this.sessions = sessions;
         this.commands = commands;
         this.notifications = notifications;
-        model.lectureProperty().subscribe((_, _) -> { if (playing != null && model.phaseProperty().get() == Phase.FINISHED) { model.nextProperty().set(next().map(Entry::title).orElse("")); } });
-model.chapterProperty().subscribe(this::keepProgress);
+        model.lectureProperty()
+                .subscribe((_, _) -> {
+                    if (playing != null && model.phaseProperty().get() == Phase.FINISHED) {
+                        model.nextProperty().set(next().map(Entry::title).orElse(""));
+                    }
+                });
+        model.chapterProperty().subscribe(this::keepProgress);
         model.stepProperty()
                 .subscribe(step -> {
                     // While a lesson starts it has no step, and may still have the phase of the one
@@ -416,7 +421,8 @@ model.chapterProperty().subscribe(this::keepProgress);
                     terms.mentions(read).stream().map(GlossaryTerm::word).toList(),
                     new Progress(0, read.chapters().size(), false),
                     "",
-                    read.isExercise(), read.isPuzzle());
+                    read.isExercise(),
+                    read.isPuzzle());
         } catch (LessonFileException e) {
             return new Entry(
                     file,
@@ -485,8 +491,10 @@ model.chapterProperty().subscribe(this::keepProgress);
 
     private Optional<Entry> next() {
         Catalogue all = catalogue.get();
-        if (all == null || playing == null) { return Optional.empty(); }
-return model.lectureProperty().get() ? all.afterInLecture(playing) : all.after(playing);
+        if (all == null || playing == null) {
+            return Optional.empty();
+        }
+        return model.lectureProperty().get() ? all.afterInLecture(playing) : all.after(playing);
     }
 
     // ---- answers -------------------------------------------------------------------------------

@@ -27,7 +27,8 @@ import java.util.stream.IntStream;
 /// window. Nobody answers the questions.
 public final class LessonTranscript implements Audience {
     private final Stage stage;
-    private final String key; private final boolean isPuzzle;
+    private final String key;
+    private final boolean isPuzzle;
     private final List<PlayedStep> steps = new ArrayList<>();
     private int chapter;
     private boolean introducesTerms;
@@ -55,7 +56,8 @@ public final class LessonTranscript implements Audience {
 
     public LessonTranscript(Lesson lesson, Stage stage) {
         this.stage = stage;
-        this.key = key(lesson); this.isPuzzle = lesson.isPuzzle();
+        this.key = key(lesson);
+        this.isPuzzle = lesson.isPuzzle();
     }
 
     /// The step that gets a picture if the lesson has no questions: the last one with the most
@@ -178,7 +180,10 @@ public final class LessonTranscript implements Audience {
     @Override
     public void onStepDone(String number, Step step, Snapshot snapshot) {
         boolean isKey = question.isQuestion() || number.equals(key);
-        Figure after = isKey ? stage.draw(say("The cluster after this step")) : null; if (isPuzzle && steps.isEmpty()) { after = stage.draw(say("The cluster before your changes")); }
+        Figure after = isKey ? stage.draw(say("The cluster after this step")) : null;
+        if (isPuzzle && steps.isEmpty()) {
+            after = stage.draw(say("The cluster before your changes"));
+        }
         steps.add(
                 new PlayedStep(
                         chapter,

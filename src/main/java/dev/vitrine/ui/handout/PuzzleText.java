@@ -1,28 +1,39 @@
 package dev.vitrine.ui.handout;
 
-import java.util.Map;
 import static dev.vitrine.support.text.Texts.say;
-import java.util.Objects;
+
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Puzzle;
 /// What the hand-out and the web page of a puzzle both say.
+
+import java.util.Map;
+import java.util.Objects;
+
 public record PuzzleText(Lesson lesson, Html html) {
- private Puzzle puzzle() { return Objects.requireNonNull(lesson.puzzle()); }
+    private Puzzle puzzle() {
+        return Objects.requireNonNull(lesson.puzzle());
+    }
 
- public void rules() {
-  html.text("h2", say("The rules")).open("ul").text("li", say("You have %s {move|moves}.", puzzle().movesMax()));
-  puzzle().forbidden().forEach(rule -> html.text("li", rule.why()));
-  html.close("ul");
- }
+    public void rules() {
+        html.text("h2", say("The rules"))
+                .open("ul")
+                .text("li", say("You have %s {move|moves}.", puzzle().movesMax()));
+        puzzle().forbidden().forEach(rule -> html.text("li", rule.why()));
+        html.close("ul");
+    }
 
- /// The remedy for the first solution, and its cost.
- ///
- /// @param heading the element of its title
- public void remedy(String heading) {
-  Puzzle.Prevention prevention = puzzle().prevention();
-  Map<String, String> values = puzzle().solutions().getFirst().remedy();
-  html.text(heading, say("Now prevent it")).text("p", prevention.task());
-  TaskPage.changes(prevention.mayChange(), values, lesson.names()).forEach(each -> html.open("p").text("b", each).close("p"));
-  prevention.remedyOf(values).ifPresent(it -> html.text("p", it.explanation()).text("p", say("The cost: %s", it.cost())));
- }
+    /// The remedy for the first solution, and its cost.
+    ///
+    /// @param heading the element of its title
+    public void remedy(String heading) {
+        Puzzle.Prevention prevention = puzzle().prevention();
+        Map<String, String> values = puzzle().solutions().getFirst().remedy();
+        html.text(heading, say("Now prevent it")).text("p", prevention.task());
+        TaskPage.changes(prevention.mayChange(), values, lesson.names())
+                .forEach(each -> html.open("p").text("b", each).close("p"));
+        prevention
+                .remedyOf(values)
+                .ifPresent(it ->
+                        html.text("p", it.explanation()).text("p", say("The cost: %s", it.cost())));
+    }
 }

@@ -1,6 +1,5 @@
 package dev.vitrine.ui.handout;
 
-import dev.vitrine.lesson.ShownNames;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.lesson.Challenge;
@@ -9,6 +8,7 @@ import dev.vitrine.lesson.Diagnosis;
 import dev.vitrine.lesson.Exercise;
 import dev.vitrine.lesson.Expectation;
 import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.ShownNames;
 import dev.vitrine.ui.model.SettingText;
 
 import org.jspecify.annotations.Nullable;
@@ -18,9 +18,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/// Writes a challenge, a puzzle, an exercise or a diagnosis as one HTML file with its task. On the screen the
-/// hints and the solution are folded away, and on paper they are on the last page. A page without
-/// answers has neither, because the last hint is most of the solution.
+/// Writes a challenge, a puzzle, an exercise or a diagnosis as one HTML file with its task. On the
+/// screen the hints and the solution are folded away, and on paper they are on the last page. A
+/// page without answers has neither, because the last hint is most of the solution.
 public final class TaskPage {
     /// For the student's reasons.
     private static final int LINES = 3;
@@ -56,7 +56,8 @@ public final class TaskPage {
         html.text("p", say("What do you change, and why?"));
         sheet.lines(LINES);
         html.close("div");
-        List<String> solution = changes(challenge.mayChange(), challenge.solution(), lesson.names());
+        List<String> solution =
+                changes(challenge.mayChange(), challenge.solution(), lesson.names());
         return end(challenge.hints(), solution, challenge.success(), solved);
     }
 
@@ -80,34 +81,50 @@ public final class TaskPage {
         html.close("table");
     }
 
-    private static String name(ChangeableSetting setting, ShownNames names) { return SettingText.owner(setting, names) + ": " + SettingText.name(setting); }
+    private static String name(ChangeableSetting setting, ShownNames names) {
+        return SettingText.owner(setting, names) + ": " + SettingText.name(setting);
+    }
 
-/// A line for each of the settings that gets a value.
-static List<String> changes(List<ChangeableSetting> settings, Map<String, String> values, ShownNames names) {
- return settings.stream().filter(each -> values.containsKey(each.key())).map(each -> name(each, names) + " → " + SettingText.value(each, values.getOrDefault(each.key(), ""))).toList();
-}
+    /// A line for each of the settings that gets a value.
+    static List<String> changes(
+            List<ChangeableSetting> settings, Map<String, String> values, ShownNames names) {
+        return settings.stream()
+                .filter(each -> values.containsKey(each.key()))
+                .map(each ->
+                        name(each, names)
+                                + " → "
+                                + SettingText.value(each, values.getOrDefault(each.key(), "")))
+                .toList();
+    }
 
-/// @param transcript of its first solution
-public String ofPuzzle(LessonTranscript transcript) {
- List<PlayedStep> steps = transcript.steps();
- PuzzleText text = new PuzzleText(lesson, html);
- sheet.begin(!hasAnswers, lesson.watchFor());
- sheet.figure(steps.getFirst().after());
- text.rules();
- html.open("div", "class", "question").text("h3", say("Your goal: %s", lesson.summary())).text("p", say("Which moves do you make, and why?"));
- sheet.lines(LINES);
- html.close("div");
- return end(Objects.requireNonNull(lesson.puzzle()).hints(), say("One solution"), () -> {
-  for (int move = 1; move < steps.size(); move++) {
-   html.text("p", move + ". " + steps.get(move).narration(), "class", "right").lines(steps.get(move).commands()).text("p", steps.get(move).explanation());
-  }
-  sheet.figure(steps.getLast().after());
-  text.remedy("h3");
-  learnt();
- });
-}
+    /// @param transcript of its first solution
+    public String ofPuzzle(LessonTranscript transcript) {
+        List<PlayedStep> steps = transcript.steps();
+        PuzzleText text = new PuzzleText(lesson, html);
+        sheet.begin(!hasAnswers, lesson.watchFor());
+        sheet.figure(steps.getFirst().after());
+        text.rules();
+        html.open("div", "class", "question")
+                .text("h3", say("Your goal: %s", lesson.summary()))
+                .text("p", say("Which moves do you make, and why?"));
+        sheet.lines(LINES);
+        html.close("div");
+        return end(
+                Objects.requireNonNull(lesson.puzzle()).hints(),
+                say("One solution"),
+                () -> {
+                    for (int move = 1; move < steps.size(); move++) {
+                        html.text("p", move + ". " + steps.get(move).narration(), "class", "right")
+                                .lines(steps.get(move).commands())
+                                .text("p", steps.get(move).explanation());
+                    }
+                    sheet.figure(steps.getLast().after());
+                    text.remedy("h3");
+                    learnt();
+                });
+    }
 
-/// A sheet for one case. The symptom does not tell the cause, so the student runs the commands
+    /// A sheet for one case. The symptom does not tell the cause, so the student runs the commands
     /// in Vitrine and notes what they show.
     ///
     /// @param transcript of a run that was played to its end
@@ -162,12 +179,15 @@ public String ofPuzzle(LessonTranscript transcript) {
 
     private String end(
             List<String> hints, List<String> solution, String why, @Nullable Figure solved) {
-        return end(hints, say("The solution"), solution.isEmpty() ? null : () -> solution(solution, why, solved));
-}
+        return end(
+                hints,
+                say("The solution"),
+                solution.isEmpty() ? null : () -> solution(solution, why, solved));
+    }
 
-/// @param solution writes it, once for the screen and once for paper
-private String end(List<String> hints, String title, @Nullable Runnable solution) {
-if (!hasAnswers || (hints.isEmpty() && solution == null)) {
+    /// @param solution writes it, once for the screen and once for paper
+    private String end(List<String> hints, String title, @Nullable Runnable solution) {
+        if (!hasAnswers || (hints.isEmpty() && solution == null)) {
             return sheet.end();
         }
         for (int at = 0; at < hints.size(); at++) {
@@ -196,14 +216,16 @@ if (!hasAnswers || (hints.isEmpty() && solution == null)) {
 
     private void solution(List<String> solution, String why, @Nullable Figure solved) {
         solution.forEach(each -> html.text("p", each, "class", "right"));
-        html.text("p", why); learnt(); sheet.figure(solved); }
+        html.text("p", why);
+        learnt();
+        sheet.figure(solved);
+    }
 
-private void learnt() {
+    private void learnt() {
         if (!lesson.learnt().isEmpty()) {
             html.text("h3", say("What you have learnt"));
             list("ul", lesson.learnt());
         }
-        
     }
 
     private void list(String element, List<String> items) {

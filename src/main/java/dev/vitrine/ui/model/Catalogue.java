@@ -1,6 +1,5 @@
 package dev.vitrine.ui.model;
 
-import java.util.function.Predicate;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.lesson.file.Course;
@@ -10,6 +9,7 @@ import dev.vitrine.lesson.file.LessonLibrary;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// The lessons as the window lists them: the parts of the course, then other lessons.
@@ -55,7 +55,8 @@ public record Catalogue(
             List<String> uses,
             Progress progress,
             String trouble,
-            boolean isExercise, boolean isPuzzle) {
+            boolean isExercise,
+            boolean isPuzzle) {
         /// A lesson that is no exercise or puzzle, and has no subtitle.
         public Entry(
                 Path file,
@@ -69,7 +70,8 @@ public record Catalogue(
                 Progress progress,
                 String trouble) {
             this(
-                    file, title, "", summary, level, minutes, tags, terms, uses, progress, trouble, false, false);
+                    file, title, "", summary, level, minutes, tags, terms, uses, progress, trouble,
+                    false, false);
         }
 
         /// The file's name without its ending.
@@ -89,7 +91,9 @@ public record Catalogue(
                     terms,
                     uses,
                     other,
-                    trouble, isExercise, isPuzzle);
+                    trouble,
+                    isExercise,
+                    isPuzzle);
         }
     }
 
@@ -154,24 +158,37 @@ public record Catalogue(
                 .findFirst();
     }
 
-    public List<Entry> puzzles() { return lessons().filter(Entry::isPuzzle).toList(); }
+    public List<Entry> puzzles() {
+        return lessons().filter(Entry::isPuzzle).toList();
+    }
 
-/// The first lesson of the course that is neither done nor skipped.
-public Optional<Entry> next() { return lessons().filter(this::isToDo).findFirst(); }
+    /// The first lesson of the course that is neither done nor skipped.
+    public Optional<Entry> next() {
+        return lessons().filter(this::isToDo).findFirst();
+    }
 
-/// The lesson after this one: the next that is neither done nor skipped, or else the first.
-public Optional<Entry> after(Path file) { return after(file, this::isToDo); }
+    /// The lesson after this one: the next that is neither done nor skipped, or else the first.
+    public Optional<Entry> after(Path file) {
+        return after(file, this::isToDo);
+    }
 
-/// The same without puzzles, which need the window of free play.
-public Optional<Entry> afterInLecture(Path file) { return after(file, lesson -> !lesson.isPuzzle() && isToDo(lesson)); }
+    /// The same without puzzles, which need the window of free play.
+    public Optional<Entry> afterInLecture(Path file) {
+        return after(file, lesson -> !lesson.isPuzzle() && isToDo(lesson));
+    }
 
-private Optional<Entry> after(Path file, Predicate<Entry> isWanted) {
- return Stream.concat(laterThan(file), lessons()).filter(isWanted).findFirst().filter(lesson -> !lesson.file().equals(file));
-}
+    private Optional<Entry> after(Path file, Predicate<Entry> isWanted) {
+        return Stream.concat(laterThan(file), lessons())
+                .filter(isWanted)
+                .findFirst()
+                .filter(lesson -> !lesson.file().equals(file));
+    }
 
-private Stream<Entry> laterThan(Path file) { return lessons().dropWhile(lesson -> !lesson.file().equals(file)).skip(1); }
+    private Stream<Entry> laterThan(Path file) {
+        return lessons().dropWhile(lesson -> !lesson.file().equals(file)).skip(1);
+    }
 
-/// The number of lessons in all parts.
+    /// The number of lessons in all parts.
     public int size() {
         return parts.stream().mapToInt(part -> part.lessons().size()).sum();
     }
@@ -188,12 +205,18 @@ private Stream<Entry> laterThan(Path file) { return lessons().dropWhile(lesson -
                 .toList();
     }
 
-    private boolean isToDo(Entry lesson) { return !lesson.progress().done() && lesson.trouble().isEmpty() && !isSkipped(lesson); }
+    private boolean isToDo(Entry lesson) {
+        return !lesson.progress().done() && lesson.trouble().isEmpty() && !isSkipped(lesson);
+    }
 
-/// A student has skipped a puzzle when the lesson after it is begun.
-private boolean isSkipped(Entry lesson) {
- return lesson.isPuzzle() && laterThan(lesson.file()).filter(later -> !later.isPuzzle() && later.trouble().isEmpty()).limit(1).anyMatch(next -> next.progress().done() || next.progress().isUnderWay());
-}
+    /// A student has skipped a puzzle when the lesson after it is begun.
+    private boolean isSkipped(Entry lesson) {
+        return lesson.isPuzzle()
+                && laterThan(lesson.file())
+                        .filter(later -> !later.isPuzzle() && later.trouble().isEmpty())
+                        .limit(1)
+                        .anyMatch(next -> next.progress().done() || next.progress().isUnderWay());
+    }
 
     /// A copy with new progress in one lesson.
     public Catalogue with(Path file, Progress progress) {

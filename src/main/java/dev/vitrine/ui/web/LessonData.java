@@ -2,15 +2,14 @@ package dev.vitrine.ui.web;
 
 import org.jspecify.annotations.Nullable;
 
-
 import java.util.List;
 import java.util.Map;
 
 /// What the script of a lesson's page reads. `types.d.ts` has the same types.
 ///
 /// @param caseNumber as in the file with a student's answers
-/// @param counts whether the lesson is finished at its last moment. A challenge or a puzzle is
-///   not: the student has only watched a solution
+/// @param counts whether the lesson is finished at its last moment. A challenge or a puzzle is not:
+///   the student has only watched a solution
 record LessonData(
         String id,
         int caseNumber,

@@ -1,6 +1,5 @@
 package dev.vitrine.ui.web;
 
-import dev.vitrine.ui.handout.PuzzleText;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.cluster.tools.CommandOutput;
@@ -18,6 +17,7 @@ import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.picture.words.ShownQuestion;
 import dev.vitrine.ui.handout.Html;
+import dev.vitrine.ui.handout.PuzzleText;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Prompt;
 import dev.vitrine.ui.web.LessonData.Asked;
@@ -250,7 +250,10 @@ public final class LessonPage {
                 Bands.of(drawing, closeUps, needed, lesson.sideBySide() != null));
     }
 
-    private String button() { if (StepText.showsGoal(model, lesson)) { return say("Show a solution"); }
+    private String button() {
+        if (StepText.showsGoal(model, lesson)) {
+            return say("Show a solution");
+        }
         if (lesson.isChallenge()) {
             return say(moments.isEmpty() ? "Show a solution" : "Continue");
         }
@@ -337,7 +340,12 @@ public final class LessonPage {
         int caseNumber = diagnosis == null ? AnswerSheet.Entry.NO_CASE : diagnosis.number();
         PackedJson data = new PackedJson();
         data.add(
-                new LessonData(lesson.id(), caseNumber, !lesson.isChallenge() && !lesson.isPuzzle(), moments, questions));
+                new LessonData(
+                        lesson.id(),
+                        caseNumber,
+                        !lesson.isChallenge() && !lesson.isPuzzle(),
+                        moments,
+                        questions));
         data.writeTo(html, "lesson");
     }
 
@@ -349,8 +357,10 @@ public final class LessonPage {
         html.open("div", "id", "ending", "tabindex", "-1")
                 .text("p", say("That was “%s”.", lesson.title()), "class", "sentence")
                 .text("p", score, "id", "score", "class", "task");
-        if (lesson.isPuzzle()) { new PuzzleText(lesson, html).remedy("h2"); }
-if (!lesson.learnt().isEmpty()) {
+        if (lesson.isPuzzle()) {
+            new PuzzleText(lesson, html).remedy("h2");
+        }
+        if (!lesson.learnt().isEmpty()) {
             html.text("h2", say("What you have learnt")).open("ul", "id", "learnt");
             lesson.learnt().forEach(each -> html.text("li", each));
             html.close("ul");

@@ -1,7 +1,5 @@
 package dev.vitrine.ui.web;
 
-import dev.vitrine.ui.handout.PuzzleText;
-import java.util.Objects;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.cluster.tools.CommandOutput;
@@ -16,6 +14,7 @@ import dev.vitrine.run.player.Turn;
 import dev.vitrine.ui.console.OutputPiece;
 import dev.vitrine.ui.console.ValueMarks;
 import dev.vitrine.ui.handout.Html;
+import dev.vitrine.ui.handout.PuzzleText;
 import dev.vitrine.ui.model.ChallengeModel;
 import dev.vitrine.ui.model.DiagnosisCount;
 import dev.vitrine.ui.model.LessonModel;
@@ -23,6 +22,7 @@ import dev.vitrine.ui.model.SettingText;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 
 /// What the student reads below the stage at one moment, as HTML.
@@ -42,7 +42,9 @@ final class StepText {
         }
         StepText step = new StepText(model, lesson, named);
         Challenge challenge = lesson.challenge();
-        if (showsGoal(model, lesson)) { step.goal(lesson); } else if (challenge == null) {
+        if (showsGoal(model, lesson)) {
+            step.goal(lesson);
+        } else if (challenge == null) {
             step.step();
         } else {
             step.challenge(lesson, challenge);
@@ -51,21 +53,25 @@ final class StepText {
     }
 
     /// Whether the cluster of a puzzle runs, and its solution comes next.
-static boolean showsGoal(LessonModel model, Lesson lesson) {
- return lesson.isPuzzle() && model.stepProperty().get() == 1 && model.promptProperty().get() == LessonModel.Prompt.CONTINUE;
-}
+    static boolean showsGoal(LessonModel model, Lesson lesson) {
+        return lesson.isPuzzle()
+                && model.stepProperty().get() == 1
+                && model.promptProperty().get() == LessonModel.Prompt.CONTINUE;
+    }
 
-private void goal(Lesson lesson) {
- text.paragraph(say("Your goal: %s", lesson.summary()), "sentence");
- List<String> hints = Objects.requireNonNull(lesson.puzzle()).hints();
- html.open("div", "class", "columns").open("div").text("h2", hints.isEmpty() ? "" : say("Hints"));
- hints(hints);
- html.close("div").open("div");
- new PuzzleText(lesson, html).rules();
- html.close("div").close("div");
-}
+    private void goal(Lesson lesson) {
+        text.paragraph(say("Your goal: %s", lesson.summary()), "sentence");
+        List<String> hints = Objects.requireNonNull(lesson.puzzle()).hints();
+        html.open("div", "class", "columns")
+                .open("div")
+                .text("h2", hints.isEmpty() ? "" : say("Hints"));
+        hints(hints);
+        html.close("div").open("div");
+        new PuzzleText(lesson, html).rules();
+        html.close("div").close("div");
+    }
 
-private void step() {
+    private void step() {
         ShownQuestion asked = model.questionProperty().get();
         Turn turn = model.turnProperty().get();
         String explanation = model.explanationProperty().get();
@@ -111,9 +117,13 @@ private void step() {
             }
         }
         html.close("div").close("div");
-        if (isStart) { hints(challenge.hints()); } }
+        if (isStart) {
+            hints(challenge.hints());
+        }
+    }
 
-private void hints(List<String> hints) { for (int i = 0; i < hints.size(); i++) {
+    private void hints(List<String> hints) {
+        for (int i = 0; i < hints.size(); i++) {
             html.open("details")
                     .text("summary", say("Hint %d of %d", i + 1, hints.size()))
                     .text("p", hints.get(i))

@@ -1,10 +1,10 @@
 package dev.vitrine.lesson.expression;
 
-import dev.vitrine.cluster.workload.ledger.RecordId;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.vitrine.cluster.workload.ledger.Ledger;
+import dev.vitrine.cluster.workload.ledger.RecordId;
 import dev.vitrine.engine.event.Event;
 import dev.vitrine.engine.event.Reason;
 import dev.vitrine.engine.event.TransactionState;
@@ -31,7 +31,7 @@ final class ExpressionEvaluatorTest {
     private final Map<String, Value> named = new TreeMap<>(Map.of("old", Value.of(1)));
     private final Map<Integer, Long> checksums = new TreeMap<>();
     private final Ledger ledger = new Ledger();
-private boolean logsCanBeRead = true;
+    private boolean logsCanBeRead = true;
     private long nowMs = 1;
 
     @Test
@@ -48,32 +48,37 @@ private boolean logsCanBeRead = true;
 
     @Test
     void replacedLeaderIsLeadingUntilItFollows() {
- partition(1, 0, List.of(1, 2, 3));
- projector.apply(new Event.ReplicaRoleTaken(1, 1, "orders", 0, Event.ReplicaRole.LEADER, 0, 1));
- partition(2, 1, List.of(2, 3));
- assertHolds("leader(orders-0) == 2 and leading(orders-0) == {1}");
+        partition(1, 0, List.of(1, 2, 3));
+        projector.apply(
+                new Event.ReplicaRoleTaken(1, 1, "orders", 0, Event.ReplicaRole.LEADER, 0, 1));
+        partition(2, 1, List.of(2, 3));
+        assertHolds("leader(orders-0) == 2 and leading(orders-0) == {1}");
 
- projector.apply(new Event.ReplicaRoleTaken(2, 2, "orders", 0, Event.ReplicaRole.LEADER, 1, 2));
- assertHolds("leading(orders-0) == {1, 2}");
+        projector.apply(
+                new Event.ReplicaRoleTaken(2, 2, "orders", 0, Event.ReplicaRole.LEADER, 1, 2));
+        assertHolds("leading(orders-0) == {1, 2}");
 
- projector.apply(new Event.ReplicaRoleTaken(1, 3, "orders", 0, Event.ReplicaRole.FOLLOWER, 1, 2));
- assertHolds("leading(orders-0) == {2}");
-}
+        projector.apply(
+                new Event.ReplicaRoleTaken(1, 3, "orders", 0, Event.ReplicaRole.FOLLOWER, 1, 2));
+        assertHolds("leading(orders-0) == {2}");
+    }
 
-@Test void removedUnreadCountsNeitherReadNorWaitingRecords() {
- partition(1, 0, List.of(1));
- RecordId cooked = ledger.sending("app", "orders", null);
- ledger.acknowledged(cooked, 0, 0);
- ledger.acknowledged(ledger.sending("app", "orders", null), 0, 1);
- ledger.acknowledged(ledger.sending("app", "orders", null), 0, 2);
- ledger.read("cook", "kitchen", cooked, "orders", 0, 0);
- assertHolds("removedUnread(orders) == 0");
+    @Test
+    void removedUnreadCountsNeitherReadNorWaitingRecords() {
+        partition(1, 0, List.of(1));
+        RecordId cooked = ledger.sending("app", "orders", null);
+        ledger.acknowledged(cooked, 0, 0);
+        ledger.acknowledged(ledger.sending("app", "orders", null), 0, 1);
+        ledger.acknowledged(ledger.sending("app", "orders", null), 0, 2);
+        ledger.read("cook", "kitchen", cooked, "orders", 0, 0);
+        assertHolds("removedUnread(orders) == 0");
 
- ledger.deleted("orders");
- assertHolds("removed(orders) == 3 and removedUnread(orders) == 2");
-}
+        ledger.deleted("orders");
+        assertHolds("removed(orders) == 3 and removedUnread(orders) == 2");
+    }
 
-@Test void lowestAndHighestSelectOneOfASet() {
+    @Test
+    void lowestAndHighestSelectOneOfASet() {
         partition(2, 5, List.of());
 
         assertHolds("lowest(followers(orders-0)) == 1 and highest(followers(orders-0)) == 3");
@@ -618,7 +623,10 @@ private boolean logsCanBeRead = true;
     private ExpressionEvaluator facts() {
         return new ExpressionEvaluator(
                 new EvaluationInput(
-                        projector.snapshot(), ledger, named, _ -> logsCanBeRead,
+                        projector.snapshot(),
+                        ledger,
+                        named,
+                        _ -> logsCanBeRead,
                         (_, node) ->
                                 checksums.containsKey(node)
                                         ? OptionalLong.of(checksums.get(node))

@@ -1,31 +1,41 @@
 package dev.vitrine.lesson.file;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import dev.vitrine.lesson.json.LessonFileException;
-import org.junit.jupiter.api.Test;
-import java.nio.file.Path;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.vitrine.lesson.json.LessonFileException;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.nio.file.Path;
+
 final class PuzzleReaderTest {
- private static final Path FILE = Path.of("src/test/resources/lessons/small-puzzle.json");
+    private static final Path FILE = Path.of("src/test/resources/lessons/small-puzzle.json");
 
- private static LessonValidator.Result read(String old, String changed) {
-  String text = LessonReader.textOf(FILE);
-  assertThat(text).contains(old);
-  return LessonValidator.read(FILE, text.replace(old, changed));
- }
+    private static LessonValidator.Result read(String old, String changed) {
+        String text = LessonReader.textOf(FILE);
+        assertThat(text).contains(old);
+        return LessonValidator.read(FILE, text.replace(old, changed));
+    }
 
- @Test void puzzleIsDescribedAndWrittenAsItWasRead() {
-  LessonValidator.Result result = LessonValidator.read(FILE);
+    @Test
+    void puzzleIsDescribedAndWrittenAsItWasRead() {
+        LessonValidator.Result result = LessonValidator.read(FILE);
 
-  assertThat(result.text()).isEqualTo("a puzzle of at most 1 move, with 1 hint and 2 solutions");
-  assertThat(result.warnings()).isEmpty();
-  assertThat(LessonReader.read("small-puzzle.json", LessonWriter.write(result.lesson()))).isEqualTo(result.lesson());
- }
+        assertThat(result.text())
+                .isEqualTo("a puzzle of at most 1 move, with 1 hint and 2 solutions");
+        assertThat(result.warnings()).isEmpty();
+        assertThat(LessonReader.read("small-puzzle.json", LessonWriter.write(result.lesson())))
+                .isEqualTo(result.lesson());
+    }
 
- @ParameterizedTest
- @CsvSource(delimiter = '|', textBlock = """
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
                     "moves": 1 | "moves": 0 | 8 | a whole number from 1 to 10
                     > before | > earlier | 7 | earlier
                     "wipe" | "wipes" | 9 | no action or fault "wipes"
@@ -38,18 +48,30 @@ final class PuzzleReaderTest {
                     not reached | before == 1 | 20 | before
                     , "cost": "More files." | '' | 21 | cost
                     """)
- void mistakeIsNamedWithItsLine(String old, String changed, int line, String words) {
-  assertThatThrownBy(() -> read(old, changed)).isInstanceOf(LessonFileException.class).hasMessageStartingWith("small-puzzle.json:" + line + ":").hasMessageContaining(words);
- }
+    void mistakeIsNamedWithItsLine(String old, String changed, int line, String words) {
+        assertThatThrownBy(() -> read(old, changed))
+                .isInstanceOf(LessonFileException.class)
+                .hasMessageStartingWith("small-puzzle.json:" + line + ":")
+                .hasMessageContaining(words);
+    }
 
- @Test void puzzleHasOnlyOneCluster() {
-  String sides = """
+    @Test
+    void puzzleHasOnlyOneCluster() {
+        String sides =
+                """
                 "sideBySide": { "setting": "orders retention.ms", "left": "1", "right": "2" },
                 """;
-  assertThatThrownBy(() -> read("\"title\"", sides + "\"title\"")).hasMessageContaining("only a lesson with chapters");
- }
+        assertThatThrownBy(() -> read("\"title\"", sides + "\"title\""))
+                .hasMessageContaining("only a lesson with chapters");
+    }
 
- @Test void remedyWithoutAnExplanationGetsAWarning() {
-  assertThat(read("\"explain\"", "\"with\": { \"orders partitions\": 2 }, \"explain\"").warnings()).singleElement().asString().contains(":13:", "none of the \"remedies\" fits");
- }
+    @Test
+    void remedyWithoutAnExplanationGetsAWarning() {
+        assertThat(
+                        read("\"explain\"", "\"with\": { \"orders partitions\": 2 }, \"explain\"")
+                                .warnings())
+                .singleElement()
+                .asString()
+                .contains(":13:", "none of the \"remedies\" fits");
+    }
 }

@@ -90,6 +90,10 @@ final class LessonSearchTest {
         assertThat(found("lag")).contains("four-cooks").doesNotContain("first-record");
     }
 
-@ParameterizedTest @CsvSource({"puzzle", "Rätsel", "break it"})
-void puzzlesAreFound(String query) { assertThat(found(query)).containsAll(SHIPPED.ids().stream().filter(id -> id.startsWith("break-")).toList()); }
+    @ParameterizedTest
+    @CsvSource({"puzzle", "Rätsel", "break it"})
+    void puzzlesAreFound(String query) {
+        assertThat(found(query))
+                .containsAll(SHIPPED.ids().stream().filter(id -> id.startsWith("break-")).toList());
+    }
 }

@@ -96,8 +96,8 @@ final class KilledBeforehandTest {
         return Sweep.lessons(SHIPPED).stream()
                 .map(SHIPPED::read)
                 .filter(lesson -> !lesson.isChallenge())
-// No student acts while a stored solution plays.
-.filter(lesson -> !lesson.isPuzzle())
+                // No student acts while a stored solution plays.
+                .filter(lesson -> !lesson.isPuzzle())
                 .filter(lesson ->
                         steps(lesson).values().stream()
                                 .flatMap(step -> step.actions().stream())

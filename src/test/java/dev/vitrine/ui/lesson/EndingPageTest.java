@@ -62,7 +62,8 @@ final class EndingPageTest {
                         List.of(),
                         Progress.NONE,
                         "",
-                        true, false);
+                        true,
+                        false);
         return new Catalogue(List.of(new Part("First steps", "", List.of(cooks, task))));
     }
 
