@@ -15,6 +15,7 @@ import java.util.Optional;
 /// @param movesMax a move is one request of the student
 /// @param success what has happened, whichever way the student took
 
+/// @param references those of that text. The stage shows their signs after a win
 public record Puzzle(
         Goal goal,
         int movesMax,
@@ -22,6 +23,7 @@ public record Puzzle(
         List<String> hints,
         List<Solution> solutions,
         String success,
+        List<Reference> references,
         Prevention prevention) {
     /// The name by which facts know whether the goal has been reached.
     public static final String REACHED = "reached";

@@ -11,6 +11,7 @@ import dev.vitrine.lesson.expression.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 public record PuzzleLessons(Lesson lesson) {
@@ -79,28 +80,31 @@ public record PuzzleLessons(Lesson lesson) {
                         List.of(),
                         ""));
         for (Puzzle.Move move : solution.moves()) {
-            Step played = settings.take(move.step());
-            steps.add(
-                    steps.size() < solution.moves().size()
-                            ? step(
-                                    played,
-                                    played.actions().isEmpty()
-                                            ? START_MS
-                                            : Math.min(move.pauseMs(), PAUSE_MS_MAX),
-                                    List.of(),
-                                    "")
-                            : step(
-                                    played,
-                                    Math.min(
-                                                    Math.max(
-                                                            move.pauseMs(),
-                                                            puzzle().goal().forMs()),
-                                                    Wait.WITHIN_MS)
-                                            + MARGIN_MS,
-                                    prevention.facts(),
-                                    ""));
+            Step taken = settings.take(move.step());
+            int all = solution.moves().size();
+            String words = say("Move %s of %s: %s", steps.size(), all, taken.narration());
+            if (steps.size() < all) {
+                long pauseMs =
+                        taken.actions().isEmpty()
+                                ? START_MS
+                                : Math.min(move.pauseMs(), PAUSE_MS_MAX);
+                steps.add(step(Step.of(words, taken.actions()), pauseMs, List.of(), ""));
+            } else {
+                long watchMs =
+                        Math.clamp(move.pauseMs(), puzzle().goal().forMs(), Wait.WITHIN_MS)
+                                + MARGIN_MS;
+                words +=
+                        " "
+                                + say(
+                                        "The test ends %s seconds later.",
+                                        TimeUnit.MILLISECONDS.toSeconds(watchMs));
+                steps.add(step(Step.of(words, taken.actions()), watchMs, prevention.facts(), ""));
+            }
         }
-        String about = say("The test plays your moves again, on a new cluster with your settings.");
+        String about =
+                say(
+                        "The test plays your moves again on this new cluster. They cannot change"
+                                + " the settings that you choose here.");
         return lesson.withTopology(settings.topology())
                 .withChapters(List.of(new Lesson.Chapter(about, List.of(), List.copyOf(steps))))
                 .withChallenge(

@@ -3,7 +3,6 @@ package dev.vitrine.ui;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.lesson.file.LessonLibrary;
-import dev.vitrine.picture.scene.StageOptions;
 import dev.vitrine.support.failure.FailureLog;
 import dev.vitrine.support.text.Language;
 import dev.vitrine.support.text.Texts;
@@ -364,14 +363,7 @@ public final class VitrineWindow implements AutoCloseable {
         StageClicks clicks = new StageClicks(view.stage(), bar, panels, records, stageMenu);
         view.layout().setOnPress(clicks::press);
         layout.shareHuesWith(view.layout());
-        lesson.puzzle()
-                .lessonProperty()
-                .subscribe((_, puzzle) ->
-                        view.layout()
-                                .setOptions(
-                                        puzzle == null
-                                                ? StageOptions.EXPLORE
-                                                : StageOptions.ofPuzzle(puzzle)));
+        lesson.puzzle().stageProperty().subscribe(view.layout()::setOptions);
         view.flow().setOnPress(clicks::press);
         FreePlaySides sides = new FreePlaySides(forks, view, lessons, popovers);
         timeBar.onSides(() -> sides.choose(bar.clusterMenu()));

@@ -6,7 +6,7 @@ import dev.vitrine.Sweep;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.run.player.Rehearsal;
 /// Plays the shipped puzzles. `-Dlessons=break-one-cook` chooses some, and `-Dplays=20` repeats
-// each play.
+/// each play.
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -1,6 +1,5 @@
 package dev.vitrine.ui;
 
-import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.model.projection.snapshot.Snapshot;
@@ -12,6 +11,7 @@ import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.course.StartOptions;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.model.Forms;
+import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.run.Session;
 
 import javafx.event.EventType;

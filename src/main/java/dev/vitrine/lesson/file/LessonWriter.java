@@ -186,7 +186,7 @@ public final class LessonWriter {
                     part.parts("moves", solution.moves(), LessonWriter::write);
                     part.putAlways("remedy", solution.remedy());
                 });
-        json.put("success", puzzle.success());
+        json.put("success", Reference.marked(puzzle.success(), puzzle.references()));
         write(json.part("prevent"), puzzle.prevention());
     }
 

@@ -25,13 +25,15 @@ record PuzzleReader(
         int movesMax = fields.integer("moves");
         List<Puzzle.Rule> rules = fields.parts("forbid", this::rule);
         Puzzle.Prevention prevention = prevention(fields.part("prevent"));
+        ReferenceReader marked = reader(symbols).referenceReader();
         return new Puzzle(
                 goal(fields.part("goal")),
                 movesMax,
                 rules,
                 fields.texts("hints"),
                 fields.parts("solutions", each -> solution(each, movesMax, rules)),
-                fields.text("success"),
+                marked.text(fields, "success", false),
+                marked.references(),
                 prevention);
     }
 

@@ -3,6 +3,7 @@ package dev.vitrine.picture.scene;
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.Puzzle;
 import dev.vitrine.lesson.PuzzleLessons;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.ShownNames;
@@ -93,19 +94,19 @@ public record StageOptions(
     }
 
     /// A puzzle has the controls of free play, and only the labels that its students know.
-    public static StageOptions ofPuzzle(Lesson puzzle) {
+    public static StageOptions ofPuzzle(Lesson lesson, boolean isWon) {
+        Puzzle puzzle = new PuzzleLessons(lesson).puzzle();
         Set<Term> terms = EnumSet.allOf(Term.class);
-        if (puzzle.knows() != null) {
-            terms.retainAll(puzzle.knows());
+        if (lesson.knows() != null) {
+            terms.retainAll(lesson.knows());
         }
         // The student must see the settings that the puzzle is about.
-        new PuzzleLessons(puzzle)
-                .puzzle()
-                .prevention()
+        puzzle.prevention()
                 .mayChange()
                 .forEach(each -> Term.called(each.setting()).ifPresent(terms::add));
         terms.removeAll(BESIDE_LESSONS);
-        return new StageOptions(false, terms, List.of());
+        return new StageOptions(
+                false, terms, List.of(), isWon ? puzzle.references() : List.of(), null);
     }
 
     public boolean isPuzzle() {

@@ -1,16 +1,21 @@
 package dev.vitrine.ui.model;
 
 import dev.vitrine.lesson.Lesson;
+import dev.vitrine.picture.scene.StageOptions;
 import dev.vitrine.run.player.replay.PuzzleAttempt;
 
+import javafx.beans.binding.Bindings;
 import javafx.beans.property.IntegerProperty;
 /// What the bar of a puzzle shows.
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.SimpleIntegerProperty;
 import javafx.beans.property.SimpleObjectProperty;
+import javafx.beans.value.ObservableValue;
 
 import org.jspecify.annotations.Nullable;
+
+import java.util.Optional;
 
 public final class PuzzleModel {
     private final ObjectProperty<@Nullable Lesson> lesson =
@@ -18,6 +23,14 @@ public final class PuzzleModel {
     private final ObjectProperty<PuzzleAttempt.State> state =
             new SimpleObjectProperty<>(this, "state", PuzzleAttempt.State.STARTING);
     private final IntegerProperty hint = new SimpleIntegerProperty(this, "hint");
+    private final ObservableValue<StageOptions> stage =
+            Bindings.createObjectBinding(
+                    () ->
+                            Optional.ofNullable(lesson.get())
+                                    .map(it -> StageOptions.ofPuzzle(it, isWon()))
+                                    .orElse(StageOptions.EXPLORE),
+                    lesson,
+                    state);
     private String lastId = "";
 
     /// The same puzzle keeps its hint.
@@ -58,5 +71,10 @@ public final class PuzzleModel {
     /// The number of the hint that is shown, from 1; 0 for none.
     public IntegerProperty hintProperty() {
         return hint;
+    }
+
+    /// What the stage of free play shows, with or without a puzzle.
+    public ObservableValue<StageOptions> stageProperty() {
+        return stage;
     }
 }

@@ -8,6 +8,8 @@ import dev.vitrine.lesson.ChangeableSetting;
 import dev.vitrine.lesson.ChangeableSetting.Owner;
 import dev.vitrine.lesson.ShownNames;
 
+import java.time.Duration;
+
 /// The words for what a student may change in a challenge.
 public final class SettingText {
     private SettingText() {}
@@ -52,6 +54,12 @@ public final class SettingText {
         }
         if (value.equals(Commit.AFTER_PROCESSING.text())) {
             return say("after processing");
+        }
+        if (setting.setting().endsWith(".ms") && value.matches("\\d{8,18}")) {
+            Duration time = Duration.ofMillis(Long.parseLong(value));
+            if (time.equals(Duration.ofDays(time.toDays()))) {
+                return say("%s (%s {day|days})", value, time.toDays());
+            }
         }
         return value.replaceFirst("^([a-z]\\w*\\.)+(?=[A-Z])", "");
     }

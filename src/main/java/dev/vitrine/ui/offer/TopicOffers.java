@@ -143,7 +143,8 @@ record TopicOffers(Offers offers, TopicView topic) {
                         "segment.ms",
                         SEGMENT_MS);
         Change change = setting(settings);
-        String note = sets(settings);
+        String note =
+                say("Kafka then deletes records after 10 to 15 seconds.") + " " + sets(settings);
         LiveRun run = offers.run();
         if (run != null && !run.cluster().startsWith(CHECK_INTERVAL, CHECK_MS)) {
             change =

@@ -116,9 +116,15 @@ final class KeyRule implements SignRule {
         if (record == null || !options.refersTo(Sign.KEY_ORDER, replica.id(), cell.offset())) {
             return null;
         }
+        List<RecordFate> compared = keyed.comparedWith(record);
         Order order =
-                new Order(notes.contents(), options.names(), progress, keyed.comparedWith(record));
+                new Order(
+                        notes.contents(),
+                        options.names(),
+                        progress,
+                        isAboutAllKeys(options) ? untilMoved(compared) : compared);
         if (!order.spansPartitions()
+                || !order.all.contains(record)
                 || (isAboutAllKeys(options) && !isExample(record, keyed, progress, notes))) {
             return null;
         }
@@ -139,6 +145,15 @@ final class KeyRule implements SignRule {
                         age + suffix,
                         age)
                 .withTip(age + suffix);
+    }
+
+    /// Only the first record in the key's last partition surely came before a late one.
+    private static List<RecordFate> untilMoved(List<RecordFate> all) {
+        int end = all.size();
+        while (end > 1 && all.get(end - 1).partition() == all.get(end - 2).partition()) {
+            end--;
+        }
+        return all.subList(0, end);
     }
 
     private static boolean isAboutAllKeys(StageOptions options) {

@@ -11,7 +11,7 @@ import dev.vitrine.lesson.file.ForbiddenMoves;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.run.action.ActionLog.Done;
 /// One attempt of a student at a puzzle. It applies the rules, and notes the moves for their
-// replay.
+/// replay.
 /// Any thread may call.
 import dev.vitrine.run.action.UserRequest;
 import dev.vitrine.run.player.Audience;
