@@ -4,13 +4,13 @@ import static dev.vitrine.support.text.Texts.say;
 
 import java.util.ArrayList;
 import java.util.HashMap;
-/// Follows what the moves in a puzzle do to the settings that the student may change afterwards.
-/// A replay starts with these values. Otherwise a move would overwrite the student's remedy.
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
+/// Follows what the moves in a puzzle do to the settings that the student may change afterwards. A
+/// replay starts with these values. Otherwise a move would overwrite the student's remedy.
 final class MovedSettings {
     private final List<ChangeableSetting> settings;
     private final Map<ChangeableSetting, String> atStart = new HashMap<>();

@@ -3,7 +3,6 @@ package dev.vitrine.lesson;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.lesson.Lesson.Step;
-/// Turns the moves in a puzzle into lessons that a player can play.
 import dev.vitrine.lesson.expression.Expression;
 import dev.vitrine.lesson.expression.ParsedExpression;
 import dev.vitrine.lesson.expression.Value;
@@ -14,6 +13,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
+/// Turns the moves in a puzzle into lessons that a player can play.
 public record PuzzleLessons(Lesson lesson) {
     /// Before the first move, groups form and some records are read.
     private static final long START_MS = 5_000;

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vitrine.Sweep;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.run.player.Rehearsal;
-/// Plays the shipped puzzles. `-Dlessons=break-one-cook` chooses some, and `-Dplays=20` repeats
-/// each play.
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,6 +19,8 @@ import java.util.Map;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 
+/// Plays the shipped puzzles. `-Dlessons=break-one-cook` chooses some, and `-Dplays=20` repeats
+/// each play.
 @Tag("slow")
 final class PuzzlesTest {
     private static final LessonLibrary SHIPPED =

@@ -7,7 +7,6 @@ import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Puzzle;
 import dev.vitrine.lesson.expression.SymbolTable;
 import dev.vitrine.lesson.expression.Value;
-/// Reads what a puzzle has in place of chapters.
 import dev.vitrine.model.fault.FaultVerb;
 
 import java.util.Collection;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
+/// Reads what a puzzle has in place of chapters.
 record PuzzleReader(
         String source,
         SymbolTable symbols,

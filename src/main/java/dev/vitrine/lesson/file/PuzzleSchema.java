@@ -6,13 +6,13 @@ import static dev.vitrine.lesson.file.ObjectSchema.object;
 import static dev.vitrine.lesson.file.ObjectSchema.required;
 
 import dev.vitrine.lesson.Wait;
-/// The fields of a puzzle.
 import dev.vitrine.lesson.file.ObjectSchema.Kind;
 import dev.vitrine.lesson.file.ObjectSchema.Kind.Items;
 import dev.vitrine.lesson.file.ObjectSchema.Kind.Part;
 import dev.vitrine.lesson.file.ObjectSchema.Kind.Prose;
 import dev.vitrine.lesson.file.ObjectSchema.Kind.Whole;
 
+/// The fields of a puzzle.
 final class PuzzleSchema {
     private static final int MOVES_MAX = 10;
     private static final int SOLUTIONS_MAX = 10;

@@ -4,11 +4,11 @@ import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Puzzle;
-/// What the hand-out and the web page of a puzzle both say.
 
 import java.util.Map;
 import java.util.Objects;
 
+/// What the hand-out and the web page of a puzzle both say.
 public record PuzzleText(Lesson lesson, Html html) {
     private Puzzle puzzle() {
         return Objects.requireNonNull(lesson.puzzle());

@@ -13,8 +13,6 @@ import javafx.beans.Observable;
 import javafx.css.PseudoClass;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
-/// The bar below the stage in a puzzle: the goal, a hint or the result, and the moves. It keeps its
-/// height, so that the stage does not move.
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -24,6 +22,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
+/// The bar below the stage in a puzzle: the goal, a hint or the result, and the moves. It keeps its
+/// height, so that the stage does not move.
 public final class PuzzleBar extends VBox {
     /// Before this time, what lasts may be chance.
     private static final long SECONDS_MIN = 3;

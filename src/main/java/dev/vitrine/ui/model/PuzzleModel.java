@@ -6,7 +6,6 @@ import dev.vitrine.run.player.replay.PuzzleAttempt;
 
 import javafx.beans.binding.Bindings;
 import javafx.beans.property.IntegerProperty;
-/// What the bar of a puzzle shows.
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.SimpleIntegerProperty;
@@ -17,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Optional;
 
+/// What the bar of a puzzle shows.
 public final class PuzzleModel {
     private final ObjectProperty<@Nullable Lesson> lesson =
             new SimpleObjectProperty<>(this, "lesson");

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vitrine.SealedRecords;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Lesson;
-/// The sentence below the stage answers each kind of action, and the witness agrees with it.
 import dev.vitrine.lesson.LessonCluster;
 import dev.vitrine.lesson.TimingPreset;
 
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
+/// The sentence below the stage answers each kind of action, and the witness agrees with it.
 @Tag("slow")
 final class EveryActionTest {
     /// Each kind of action that changes a cluster or its clients, in an order that works.

@@ -10,8 +10,6 @@ import dev.vitrine.lesson.Outcome;
 import dev.vitrine.lesson.Puzzle;
 import dev.vitrine.lesson.PuzzleLessons;
 import dev.vitrine.lesson.Wait;
-/// A student makes moves in each puzzle. No move hangs, and the witness confirms each win.
-/// `-Dseeds=5..9` chooses the random moves.
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.model.projection.finding.FindingLines;
 import dev.vitrine.model.projection.snapshot.Subject;
@@ -37,6 +35,8 @@ import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+/// A student makes moves in each puzzle. No move hangs, and the witness confirms each win.
+/// `-Dseeds=5..9` chooses the random moves.
 @Tag("slow")
 @Tag(Sweep.ONLY_WHOLE)
 final class PuzzleTruthTest {

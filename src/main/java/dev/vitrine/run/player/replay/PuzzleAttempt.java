@@ -10,9 +10,6 @@ import dev.vitrine.lesson.Puzzle;
 import dev.vitrine.lesson.file.ForbiddenMoves;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.run.action.ActionLog.Done;
-/// One attempt of a student at a puzzle. It applies the rules, and notes the moves for their
-/// replay.
-/// Any thread may call.
 import dev.vitrine.run.action.UserRequest;
 import dev.vitrine.run.player.Audience;
 import dev.vitrine.run.player.GoalWatch;
@@ -27,6 +24,8 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
+/// One attempt of a student at a puzzle. It applies the rules, and notes the moves for their
+/// replay. Any thread may call.
 public final class PuzzleAttempt implements Audience {
     /// The most moves of an attempt, with those that were undone.
     private static final int HISTORY_MAX = 24;
