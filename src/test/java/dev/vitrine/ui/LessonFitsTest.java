@@ -200,9 +200,11 @@ final class LessonFitsTest {
                 if (question != null) {
                     model.ask(question(question));
                     find(where, width, height, found);
-                    findReplies(step, where, width, height, found);
                     if (model.lectureProperty().get()) {
                         findSmallQuestion(where, height, found);
+                    }
+                    findReplies(step, where, width, height, found);
+                    if (model.lectureProperty().get()) {
                         findResult(step, where, width, height, found);
                     }
                     model.questionProperty().set(null);

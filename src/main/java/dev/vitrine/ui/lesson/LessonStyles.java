@@ -12,7 +12,7 @@ public final class LessonStyles {
     static final String STEP_TEXT = "v-step-text";
 
     /// On a strip whose text needs smaller letters, the largest first.
-    static final List<String> TIGHTER = List.of("v-tight", "v-tighter");
+    static final List<String> TIGHTER = List.of("v-tight", "v-tighter", "v-tightest");
 
     /// On the lesson view in a narrow window.
     static final String NARROW = "v-narrow";
