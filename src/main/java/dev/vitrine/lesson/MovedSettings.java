@@ -34,7 +34,7 @@ final class MovedSettings {
 
     /// The next move, as the replay has it. The challenge gives its clients the chosen values.
     Lesson.Step take(Lesson.Step move) {
-        List<String> changed = new ArrayList<>();
+        List<String> sentences = new ArrayList<>();
         List<Action> left = new ArrayList<>(move.actions());
         for (Action action : move.actions()) {
             for (ChangeableSetting setting : settings) {
@@ -43,9 +43,16 @@ final class MovedSettings {
                             if (!value.equals(atStart.get(setting))) {
                                 moved.put(setting, value);
                             }
-                            if (!value.equals(present.put(setting, value))
-                                    && isFromStart(setting)) {
-                                changed.add(setting.setting());
+                            if (!value.equals(present.put(setting, value))) {
+                                sentences.add(
+                                        isFromStart(setting)
+                                                ? say(
+                                                        "You changed %s. The test keeps your new"
+                                                                + " choice instead.",
+                                                        setting.setting())
+                                                : say(
+                                                        "%s gets %s partitions, if it has fewer.",
+                                                        setting.name(), value));
                             }
                             if (action instanceof Action.Configure) {
                                 left.remove(action);
@@ -54,12 +61,7 @@ final class MovedSettings {
             }
         }
         return Lesson.Step.of(
-                changed.isEmpty()
-                        ? move.narration()
-                        : say(
-                                "Here you changed %s. Now the value that you have chosen counts.",
-                                String.join(", ", changed)),
-                left);
+                sentences.isEmpty() ? move.narration() : String.join(" ", sentences), left);
     }
 
     /// With partitions, the harm comes from the change, and not from the value.

@@ -14,7 +14,6 @@ import java.util.Optional;
 ///
 /// @param movesMax a move is one request of the student
 /// @param success what has happened, whichever way the student took
-
 /// @param references those of that text. The stage shows their signs after a win
 public record Puzzle(
         Goal goal,

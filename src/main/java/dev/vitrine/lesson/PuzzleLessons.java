@@ -103,8 +103,8 @@ public record PuzzleLessons(Lesson lesson) {
         }
         String about =
                 say(
-                        "The test plays your moves again on this new cluster. They cannot change"
-                                + " the settings that you choose here.");
+                        "The test plays your moves again. This new cluster starts it with the"
+                                + " settings that you choose.");
         return lesson.withTopology(settings.topology())
                 .withChapters(List.of(new Lesson.Chapter(about, List.of(), List.copyOf(steps))))
                 .withChallenge(

@@ -38,7 +38,7 @@ public final class PuzzleAttempt implements Audience {
     }
 
     /// @param isStanding false for an undo, and for a move that was undone
-    public record Made(long atMs, Lesson.Step step, boolean isUndo, boolean isStanding) {}
+    public record Made(long atMs, Lesson.Step step, boolean isStanding) {}
 
     /// @param seconds for how long the lasting part of the goal has been true
     /// @param endedAtMs when it was won
@@ -47,11 +47,9 @@ public final class PuzzleAttempt implements Audience {
             Phase phase, List<Made> history, long seconds, long endedAtMs, String trouble) {
         public static final State STARTING = new State(Phase.STARTING, List.of(), 0, 0, "");
 
-        /// The moves that count. A move that was undone may have caused the win.
+        /// The moves that count. After a win all do: a move that was undone may have caused it.
         public List<Made> moves() {
-            return history.stream()
-                    .filter(each -> phase == Phase.WON ? !each.isUndo : each.isStanding)
-                    .toList();
+            return history.stream().filter(each -> phase == Phase.WON || each.isStanding).toList();
         }
 
         /// All that the student did until the win, with the same pauses.
@@ -148,7 +146,7 @@ public final class PuzzleAttempt implements Audience {
         } else if (isUndo) {
             giveBack(history, done.action());
         }
-        history.add(new Made(request.getFirst().atMs(), step(), isUndo, !isUndo));
+        history.add(new Made(request.getFirst().atMs(), step(), !isUndo));
         set(new State(state.phase, List.copyOf(history), state.seconds, state.endedAtMs, ""));
     }
 
@@ -171,8 +169,7 @@ public final class PuzzleAttempt implements Audience {
                 .or(() -> standing.stream().findFirst())
                 .ifPresent(move ->
                         history.set(
-                                history.lastIndexOf(move),
-                                new Made(move.atMs, move.step, false, false)));
+                                history.lastIndexOf(move), new Made(move.atMs, move.step, false)));
     }
 
     @Override
