@@ -2,6 +2,7 @@ package dev.vitrine.model.truth;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.picture.DrawingFile;
 import dev.vitrine.picture.shapes.Box;
@@ -152,5 +153,29 @@ final class FailureShapesTest {
         assertThat(drawn("lost").element("state-client-shop").text()).isEqualTo("paused");
         assertThat(drawn("healthy").element("state-client-shop")).isNull();
         assertThat(ids("healthy", "cells-pile")).isEmpty();
+    }
+
+    @Test
+    void nobodyIsBehindALeaderThatWasReplaced() throws IOException {
+        SeenRun seen = new SeenRun();
+        Screen screen = new Screen(seen);
+        screen.open(new TopicPartition("orders", 1));
+        List<String> words = new ArrayList<>();
+        new StoredRun(StoredRun.KEPT, "lost")
+                .replay(
+                        seen,
+                        (_, now) -> {
+                            Snapshot.PartitionView partition = now.shown().partition("orders", 1);
+                            if (partition != null
+                                    && partition.log(2) != null
+                                    && partition.log(2).logEndOffset() > partition.logEnd() + 10) {
+                                screen.onLaptop(now.shown())
+                                        .labels()
+                                        .forEach(each -> words.add(each.text()));
+                            }
+                        });
+        assertThat(words.stream().distinct())
+                .isNotEmpty()
+                .noneMatch(each -> each.endsWith(" behind"));
     }
 }

@@ -82,6 +82,10 @@ final class Screen {
                         : null);
     }
 
+    void open(TopicPartition id) {
+        stage.open(id);
+    }
+
     /// The stage in a window of 1366x768.
     Drawing onLaptop(Snapshot now) {
         return Fx.on(() ->

@@ -99,9 +99,13 @@ public record StageLogs(
         LogScroll scroll = new LogScroll(partition, room.columns - free);
         first = showsAll ? first : scroll.first(scene.nowMs());
         long faded = isNamed ? 0 : OffsetWindow.FADED_COLUMNS;
-        long behind = LogScroll.end(partition) - log.logEndOffset();
+        // The longest log may be that of a leader that was replaced. Nobody has to catch up with
+        // it.
+        long behind = partition.logEnd() - log.logEndOffset();
         boolean isLeftBehind =
-                behind > 0 && log.logStartOffset() < first && log.logEndOffset() <= first + faded;
+                LogScroll.end(partition) > log.logEndOffset()
+                        && log.logStartOffset() < first
+                        && log.logEndOffset() <= first + faded;
         first = isLeftBehind ? scroll.lastPage(log) : first;
 
         long high = log.highWatermark();
@@ -143,6 +147,7 @@ public record StageLogs(
             }
         }
         if (isLeftBehind
+                && behind > 0
                 && (!(scene.options().isLesson() || isNamed)
                         || new Replication(scene, partition).missing(log).size() == 0)) {
             behind(labels, drawn, behind);
