@@ -37,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// Draws the connections between clients and brokers as curves: one for each partition that a
 /// client uses, or with the internals one for the requests that it really sends.
@@ -465,10 +466,13 @@ public final class LinkLines implements Routes {
         Shape.Wire own = wires.get(new Key(client, node, writes, id));
         ClientView view = scene.snapshot().client(client);
         GroupView group = view == null ? null : scene.snapshot().group(view.group());
-        boolean readsOthers =
+        List<TopicPartition> read =
                 wires.keySet().stream()
-                        .anyMatch(key ->
-                                key.client().equals(client) && !key.toBroker() && key.id() != null);
+                        .filter(key -> key.client().equals(client) && !key.toBroker())
+                        .flatMap(key -> Stream.ofNullable(key.id()))
+                        .toList();
+        // After a failover it has the same partition on another broker.
+        boolean readsOthers = !read.isEmpty() && !read.contains(id);
         if (own == null
                 && !writes
                 && group != null
