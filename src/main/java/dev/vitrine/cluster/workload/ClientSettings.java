@@ -61,6 +61,11 @@ final class ClientSettings {
     private static final Bootstrap NO_BROKER = Bootstrap.of("127.0.0.1:0");
 
     private static final int AUDIT_FETCH_WAIT_MS = 10;
+
+    /// An audit may ask a paused broker first. It must turn to another one before a fact stops
+    /// waiting for the logs.
+    private static final int AUDIT_REQUEST_MS_MAX = 4_000;
+
     private static final int BACKOFF_MS = 20;
     private static final int BACKOFF_MAX_MS = 200;
 
@@ -124,6 +129,7 @@ final class ClientSettings {
         settings.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
         // A fetch that waits at the log's end would delay the next audit.
         settings.put(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, AUDIT_FETCH_WAIT_MS);
+        settings.put(ConsumerConfig.REQUEST_TIMEOUT_MS_CONFIG, AUDIT_REQUEST_MS_MAX);
         return settings;
     }
 
