@@ -4,6 +4,7 @@ import { execFile } from 'node:child_process'
 import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
 import { newPage, watch } from './browser.mjs'
+import { readTree } from './page-readers.mjs'
 
 const PHONE = { width: 360, height: 740 }
 
@@ -35,6 +36,10 @@ export async function inspect (browser, file) {
     defects.push(...await unfoldAnswers(page))
     defects.push(...await overflow(page))
     defects.push(...await missingPictures(page, 'on the phone'))
+    const images = (await readTree(page)).filter(each => each.role?.value === 'image')
+    if (images.length < pictures || images.some(each => !each.description?.value)) {
+      defects.push('a picture has no description for screen readers')
+    }
     await page.screenshot({ path: file.replace(/html$/, 'png'), fullPage: true })
     defects.push(...await sizesOfPictures(page))
 

@@ -4,7 +4,7 @@
 //
 //   node src/test/js/pages.mjs [--only-fit] [--thorough] [--keep DIR] [--texts FILE] PAGE...
 //
-// --only-fit  only the four screens, which takes a second for each lesson
+// --only-fit  only the four screens and the accessibility tree, which takes seconds for each lesson
 // --thorough  also in a frame with only the keyboard, on paper and without scripts
 // --keep      gets screenshots of all moments, and the file with the answers
 // --texts     each of its lines must be read on the page, letter by letter
@@ -18,6 +18,7 @@ import { gunzipSync } from 'node:zlib'
 import { launch, newPage, refuse, watch } from './browser.mjs'
 import { findBarriers, findMisfits } from './page-fit.mjs'
 import { checkLayout, checkPlaces, takeCourse, takeLesson, takeLessonByKeys, takeRun } from './page-journeys.mjs'
+import { checkDescriptions } from './page-readers.mjs'
 
 const LESSON_BYTES_MAX = 1_000_000
 
@@ -120,6 +121,9 @@ async function checkFit (file, lesson) {
       defects.push(...(await findMisfits(page, lesson)).map(each => `${width}x${height} ${each}`))
       await page.evaluate(() => sessionStorage.clear())
     }
+    await page.goto(address)
+    await page.waitForSelector('.playing')
+    await checkDescriptions(page, lesson)
   })
   assert.ok(defects.length === 0, defects.join('\n'))
 }

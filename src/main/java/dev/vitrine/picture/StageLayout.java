@@ -17,6 +17,8 @@ import dev.vitrine.picture.frames.charts.GroupsSideBySide;
 import dev.vitrine.picture.frames.charts.StreamsPicture;
 import dev.vitrine.picture.frames.clients.ClientColumns;
 import dev.vitrine.picture.frames.clients.ClientSummary;
+import dev.vitrine.picture.frames.description.AmpleRoom;
+import dev.vitrine.picture.frames.description.StageDescription;
 import dev.vitrine.picture.frames.geometry.ExploredLevels;
 import dev.vitrine.picture.frames.geometry.StageGeometry;
 import dev.vitrine.picture.frames.grid.GridButton;
@@ -387,6 +389,24 @@ public final class StageLayout implements DrawingSource {
                         brokers, NumberFormats.grouped(counts.underReplicated()));
     }
 
+    /// Describes a second stage, which nobody has zoomed or scrolled.
+    @Override
+    public String description(DrawingInput input) {
+        StageLayout whole = new StageLayout();
+        whole.options = options;
+        whole.needs = needs;
+        whole.received = received;
+        whole.opened = opened;
+        whole.onPress = _ -> false;
+        whole.contents = input.snapshot().isWatched() ? RecordContents.NONE : ownContents;
+        return StageDescription.of(
+                describe(input.snapshot()),
+                input,
+                whole.scene(input.snapshot(), input.nowMs(), true),
+                whole.contents,
+                ample -> whole.drawn(ample, AmpleRoom.LETTERS));
+    }
+
     @Override
     public Drawing draw(DrawingInput input, TextMeasure measure) {
         frameMs = input.frameMs();
@@ -471,20 +491,11 @@ public final class StageLayout implements DrawingSource {
             rested = null;
             return empty(input, measure);
         }
-        Optional<StreamsPicture.Program> program = StreamsPicture.wanted(options, input.snapshot());
-        if (program.isPresent()) {
+        Optional<Drawing> chart = chart(scene, input, measure);
+        if (chart.isPresent()) {
             rested = null;
             motion.clear();
-            return Pins.onChart(
-                    new StreamsPicture(program.get(), input, scene, contents, measure).draw(),
-                    scene,
-                    measure);
-        }
-        if (GroupsSideBySide.isWanted(options)) {
-            rested = null;
-            motion.clear();
-            return Pins.onChart(
-                    new GroupsSideBySide(input, scene, contents, measure).draw(), scene, measure);
+            return chart.get();
         }
         if (needs != null) {
             noteHues(scene);
@@ -494,6 +505,19 @@ public final class StageLayout implements DrawingSource {
         rested = there;
         motion.take(there, input);
         return motion.show(there, input, flow.ways(), measure);
+    }
+
+    /// The picture that replaces the brokers, if the step wants one.
+    private Optional<Drawing> chart(StageScene scene, DrawingInput input, TextMeasure measure) {
+        return StreamsPicture.wanted(options, input.snapshot())
+                .map(program -> new StreamsPicture(program, input, scene, contents, measure).draw())
+                .or(() ->
+                        GroupsSideBySide.isWanted(options)
+                                ? Optional.of(
+                                        new GroupsSideBySide(input, scene, contents, measure)
+                                                .draw())
+                                : Optional.empty())
+                .map(chart -> Pins.onChart(chart, scene, measure));
     }
 
     private StageScene scene(Snapshot snapshot, long nowMs, boolean isStill) {

@@ -4,7 +4,9 @@ import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.cluster.live.OperatingSystem;
 import dev.vitrine.ui.common.Appearance;
+import dev.vitrine.ui.common.Notifications;
 import dev.vitrine.ui.common.WindowPreferences;
+import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.glossary.GlossaryPanel;
 import dev.vitrine.ui.lecture.Lecture;
 import dev.vitrine.ui.panel.PanelIcon;
@@ -17,9 +19,13 @@ import javafx.scene.control.MenuItem;
 import javafx.scene.control.RadioMenuItem;
 import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.control.ToggleGroup;
+import javafx.scene.input.Clipboard;
+import javafx.scene.input.DataFormat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -32,7 +38,9 @@ record ViewMenu(
         Lecture lecture,
         Comparisons comparisons,
         Supplier<List<MenuItem>> slides,
-        Runnable savePicture) {
+        Runnable savePicture,
+        Supplier<Optional<DrawingView>> shownStage,
+        Notifications notifications) {
     /// @param glossary of the layout that has the button
     void fill(MenuButton button, GlossaryPanel glossary) {
         button.setGraphic(PanelIcon.THEME.node());
@@ -103,6 +111,7 @@ record ViewMenu(
                                         ? "Save a picture…  (Cmd+S)"
                                         : "Save a picture…  (Ctrl+S)"),
                         savePicture));
+        shownStage.get().map(this::copyItem).ifPresent(items::add);
         List<MenuItem> ofStep = slides.get();
         if (!ofStep.isEmpty()) {
             submenu(items, say("For slides")).addAll(ofStep);
@@ -111,6 +120,22 @@ record ViewMenu(
         items.add(item(say("Keyboard shortcuts  (?)"), overlays::showKeys));
         items.add(item(say("About Vitrine"), overlays::showAbout));
         return items;
+    }
+
+    private MenuItem copyItem(DrawingView stage) {
+        // The first description asks for records that have no cell. They arrive while the menu is
+        // open.
+        var _ = stage.description();
+        MenuItem copy =
+                item(
+                        say("Copy the picture as text"),
+                        () -> {
+                            Clipboard.getSystemClipboard()
+                                    .setContent(Map.of(DataFormat.PLAIN_TEXT, stage.description()));
+                            notifications.info(say("Copied to the clipboard."));
+                        });
+        copy.setId("copy-description");
+        return copy;
     }
 
     private static MenuItem item(String text, Runnable action) {

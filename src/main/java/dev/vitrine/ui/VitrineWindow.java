@@ -37,6 +37,7 @@ import dev.vitrine.ui.course.StartOptions;
 import dev.vitrine.ui.course.UserLessons;
 import dev.vitrine.ui.course.Watching;
 import dev.vitrine.ui.draw.DoubleClicks;
+import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.draw.MenuClicks;
 import dev.vitrine.ui.edit.Sharing;
 import dev.vitrine.ui.export.Films;
@@ -71,6 +72,7 @@ import javafx.stage.Stage;
 import org.jspecify.annotations.Nullable;
 
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /// The main window. Creates all parts and connects them; no part knows it. Tests read the fields
@@ -427,7 +429,17 @@ public final class VitrineWindow implements AutoCloseable {
                 lecture,
                 comparisons,
                 () -> sharing.slides(lesson),
-                this::savePicture);
+                this::savePicture,
+                this::shownStage,
+                notifications);
+    }
+
+    private Optional<DrawingView> shownStage() {
+        if (panels.areShown()) {
+            return Optional.of(view.stage());
+        }
+        return Optional.of(layout.stage())
+                .filter(_ -> layout.isShown() && !course.isShown() && !layout.hidesCluster());
     }
 
     private void savePicture() {

@@ -57,7 +57,7 @@ public final class Golden {
     }
 
     /// Skips the test on systems that draw and measure letters differently.
-    static void assumeSameLetters(String name) {
+    private static void assumeSameLetters(String name) {
         assumeTrue(
                 OperatingSystem.current() == OperatingSystem.LINUX,
                 "skipped the picture "

@@ -43,8 +43,8 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// Compares the key moment of each lesson, and of the first screen, with a [MomentText]. A moment
-/// that differs is also written as a picture, to `target/golden`.
+/// Compares the key moment of each lesson, and of the first screen, with its stored description. A
+/// moment that differs is also written as a picture, to `target/golden`.
 ///
 /// Two runs never look the same, because leaders, times and requests on their way differ. So one
 /// recording of each lesson up to that moment is stored, and the test draws it.
@@ -82,7 +82,7 @@ final class KeyMomentsTest {
     @ParameterizedTest
     @MethodSource("lessons")
     void showsWhatItDid(String id) throws IOException {
-        Golden.assumeSameLetters(id);
+
         Path file = RUNS.resolve(id + ".moment.txt");
         String text = look(id, KeyMomentsTest::text);
         if (!Files.exists(file) || !Files.readString(file).equals(text)) {
@@ -95,18 +95,26 @@ final class KeyMomentsTest {
 
     /// Fails if the stage lacks what the text refers to, so that no file can approve that.
     private static String text(LessonMoment moment, LessonScreen screen) {
-        MomentText text = new MomentText(moment);
+        List<String> lines =
+                new ArrayList<>(
+                        List.of(
+                                "step " + moment.chapter() + "." + moment.step(),
+                                moment.narration(),
+                                moment.question() == null ? "" : moment.question().text(),
+                                moment.turn(),
+                                moment.explanation()));
+        lines.removeIf(String::isEmpty);
         DrawingView stage = screen.stage();
         Box visible = new Box(0, 0, stage.getWidth(), stage.getHeight());
         for (Reference each : screen.window().lesson().shownReferences()) {
             assertThat(NamedElements.of(each, stage.drawing().elements()).problem(visible, 1))
                     .as(each.address())
                     .isEmpty();
-            text.addReference(each);
+            lines.add("refers: \"" + each.phrase() + "\" -> " + each.address());
         }
         drawings(screen.window().layout().view())
-                .forEach(each -> text.addPicture(each == stage ? "stage" : "view", each.drawing()));
-        return text.toString();
+                .forEach(each -> lines.add("\n" + each.description()));
+        return String.join("\n", lines) + "\n";
     }
 
     private static Stream<DrawingView> drawings(Node node) {

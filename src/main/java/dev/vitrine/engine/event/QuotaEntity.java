@@ -6,10 +6,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-// entity does not have it, and [#DEFAULT] for everybody without a quota of their own.
 import java.util.stream.Collectors;
 
 /// Whom a quota is set for: a user, a client id, both, or an IP address. A part is null if the
+/// entity does not have it, and [#DEFAULT] for everybody without a quota of their own.
 public record QuotaEntity(@Nullable String user, @Nullable String clientId, @Nullable String ip) {
     /// Kafka allows no empty name.
     public static final String DEFAULT = "";

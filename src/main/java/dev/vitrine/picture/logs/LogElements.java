@@ -123,11 +123,8 @@ public record LogElements(LogDrawing drawn) {
                         case LEADER, IN_SYNC ->
                                 new Meaning(cell.isTombstone() ? "TOMBSTONE" : state, "");
                     };
-            case UNCOMMITTED, DIVERGED ->
-                    new Meaning(state, say("not on all in-sync replicas yet"));
-            case LOST -> new Meaning(state, say("acknowledged, and lost"));
-            case TRUNCATED -> new Meaning(state, say("truncated from this log"));
-            case DELETED -> new Meaning(state, say("deleted; its offset is not used again"));
+            case UNCOMMITTED, DIVERGED, LOST, TRUNCATED, DELETED ->
+                    new Meaning(state, cell.state().text());
         };
     }
 

@@ -1,6 +1,9 @@
 package dev.vitrine.picture.logs;
 
+import static dev.vitrine.support.text.Texts.say;
+
 /// The state of a record in one replica's log.
+
 public enum RecordState {
     COMMITTED,
     /// Above the high watermark.
@@ -17,5 +20,16 @@ public enum RecordState {
     /// Whether the partition had the record and has dropped it. Another one may have its offset.
     boolean isDropped() {
         return this == LOST || this == TRUNCATED;
+    }
+
+    /// What it means; empty for an ordinary record.
+    public String text() {
+        return switch (this) {
+            case COMMITTED -> "";
+            case UNCOMMITTED, DIVERGED -> say("not on all in-sync replicas yet");
+            case LOST -> say("acknowledged, and lost");
+            case TRUNCATED -> say("truncated from this log");
+            case DELETED -> say("deleted; its offset is not used again");
+        };
     }
 }

@@ -231,6 +231,20 @@ public record LeftOut(List<String> topics, Set<String> clients, boolean keepsCha
 
     /// Names the topics below the brokers, so that nobody takes them for deleted.
     public void draw(DrawingBuilder drawing, Box line, Snapshot snapshot) {
+        String words = words(snapshot);
+        if (!words.isEmpty()) {
+            drawing.labelRight(
+                    line.right(),
+                    line.centreY(),
+                    drawing.fit(words, line.width(), TextStyle.BODY),
+                    TextStyle.BODY,
+                    Ink.MUTED,
+                    Tint.of(Ink.STAGE));
+        }
+    }
+
+    /// `not shown: lunches`; empty for none.
+    public String words(Snapshot snapshot) {
         // Nobody misses a topic that has had no record yet.
         List<String> used =
                 topics.stream()
@@ -240,15 +254,6 @@ public record LeftOut(List<String> topics, Set<String> clients, boolean keepsCha
                                         .flatMap(each -> each.logs().stream())
                                         .anyMatch(log -> log.logEndOffset() > 0))
                         .toList();
-        if (!used.isEmpty()) {
-            String words = say("not shown: %s", String.join(", ", used));
-            drawing.labelRight(
-                    line.right(),
-                    line.centreY(),
-                    drawing.fit(words, line.width(), TextStyle.BODY),
-                    TextStyle.BODY,
-                    Ink.MUTED,
-                    Tint.of(Ink.STAGE));
-        }
+        return used.isEmpty() ? "" : say("not shown: %s", String.join(", ", used));
     }
 }

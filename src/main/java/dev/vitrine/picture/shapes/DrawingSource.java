@@ -15,6 +15,11 @@ public interface DrawingSource {
     /// One sentence for screen readers about the whole drawing.
     String describe(Snapshot snapshot);
 
+    /// All that the drawing shows, one sentence a line. It does not depend on the size of `input`.
+    default String description(DrawingInput input) {
+        return describe(input.snapshot());
+    }
+
     /// Whether the next frame differs although the cluster did not change.
     default boolean isMoving() {
         return false;

@@ -81,7 +81,7 @@ record DifferenceStrip(DrawingBuilder drawing, Box area, ShownNames names) {
             Ink ink = differs ? Ink.TEXT : Ink.MUTED;
             List<String> texts =
                     List.of(
-                            name(row),
+                            name(row, names),
                             NumberFormats.grouped(row.left()),
                             NumberFormats.grouped(row.right()));
             Box box =
@@ -91,10 +91,7 @@ record DifferenceStrip(DrawingBuilder drawing, Box area, ShownNames names) {
                             texts,
                             List.of(ink, ink(row, row.left(), ink), ink(row, row.right(), ink)));
             rule(box.x(), box.right(), box.y());
-            String said =
-                    say(
-                            "%s: %s on the left, %s on the right",
-                            texts.get(0), texts.get(1), texts.get(2));
+            String said = sentence(row, names);
             drawing.add(
                     new DrawnElement(
                             (differs ? "differs-" : "same-") + i,
@@ -145,7 +142,15 @@ record DifferenceStrip(DrawingBuilder drawing, Box area, ShownNames names) {
         return box;
     }
 
-    private String name(Row row) {
+    static String sentence(Row row, ShownNames names) {
+        return say(
+                "%s: %s on the left, %s on the right",
+                name(row, names),
+                NumberFormats.grouped(row.left()),
+                NumberFormats.grouped(row.right()));
+    }
+
+    private static String name(Row row, ShownNames names) {
         return switch (row.kind()) {
             case LOST -> say("Lost records of %s", names.of(row.name()));
             case FAILED -> say("Failed records of %s", names.of(row.name()));

@@ -22,6 +22,7 @@ import dev.vitrine.picture.shapes.TextMeasure;
 import dev.vitrine.picture.shapes.TextStyle;
 import dev.vitrine.picture.shapes.Tint;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /// Draws two stages side by side, or in a narrow window one below the other. Each is below its
@@ -131,6 +132,20 @@ public final class SidesLayout implements DrawingSource {
         return say(
                 "Two clusters: %s on the left, %s on the right",
                 DifferenceStrip.text(sides.left()), DifferenceStrip.text(sides.right()));
+    }
+
+    @Override
+    public String description(DrawingInput input) {
+        right.followOptions(left);
+        List<String> lines = new ArrayList<>(List.of(describe(input.snapshot()) + "."));
+        left.description(input).lines().forEach(line -> lines.add(say("Left: %s", line)));
+        right.description(input.with(onRight))
+                .lines()
+                .forEach(line -> lines.add(say("Right: %s", line)));
+        List<Differences.Row> rows = history.between(input.snapshot(), onRight).different();
+        lines.add(rows.isEmpty() ? say("Nothing differs") + "." : say("What differs") + ":");
+        rows.forEach(row -> lines.add(DifferenceStrip.sentence(row, left.options().names()) + "."));
+        return String.join("\n", lines);
     }
 
     @Override

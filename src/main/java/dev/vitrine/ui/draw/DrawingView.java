@@ -11,6 +11,7 @@ import dev.vitrine.picture.shapes.DrawingSource.Gesture;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.Ink;
 import dev.vitrine.picture.shapes.RecordHighlight;
+import dev.vitrine.picture.shapes.TextMeasure;
 import dev.vitrine.picture.shapes.WheelSteps;
 import dev.vitrine.ui.theme.LiveText;
 import dev.vitrine.ui.theme.Theme;
@@ -19,6 +20,7 @@ import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Point2D;
+import javafx.scene.AccessibleAttribute;
 import javafx.scene.AccessibleRole;
 import javafx.scene.Cursor;
 import javafx.scene.Node;
@@ -252,13 +254,31 @@ public final class DrawingView extends Region {
 
     /// The drawing that a view of this size would show. Nothing is painted.
     public Drawing drawingAt(double width, double height) {
-        return overlay.apply(source.draw(moment(width, height), measure));
+        return drawingAt(width, height, measure);
+    }
+
+    /// The same with the letters of another system.
+    public Drawing drawingAt(double width, double height, TextMeasure letters) {
+        return overlay.apply(source.draw(moment(width, height), letters));
     }
 
     /// The current drawing, in pixels at 100 %.
     public Drawing drawing() {
         drawIfOutdated();
         return drawing;
+    }
+
+    /// All that the view shows, one sentence a line.
+    public String description() {
+        return source.description(moment(getWidth(), getHeight()));
+    }
+
+    /// The description takes a layout of its own, so it is made only when a screen reader asks.
+    @Override
+    public Object queryAccessibleAttribute(AccessibleAttribute attribute, Object... parameters) {
+        return attribute == AccessibleAttribute.TEXT && (focusedElement == null || !isFocused())
+                ? description()
+                : super.queryAccessibleAttribute(attribute, parameters);
     }
 
     /// The centre of an element in this node's coordinates, for tests that click it.

@@ -9,17 +9,19 @@ import dev.vitrine.ui.theme.Theme;
 
 /// A picture of the stage.
 ///
+/// @param description for screen readers, one sentence a line
 /// @param svg an `svg` element
 /// @param shown the part of it that has content
-public record Figure(String caption, String svg, Box shown) {
+public record Figure(String caption, String description, String svg, Box shown) {
     /// Around the content of a picture.
     private static final double MARGIN = 8;
 
     /// @param drawing in the light theme
-    public static Figure of(Drawing drawing, String caption) {
+    public static Figure of(Drawing drawing, String caption, String description) {
         Box used = Box.union(drawing.shapes().stream().map(Shape::bounds).toList()).inset(-MARGIN);
         return new Figure(
                 caption,
+                description,
                 SvgPainter.of(drawing, Theme.LIGHT.palette(), Ink.STAGE, caption),
                 Box.around(
                         Math.max(0, used.x()),

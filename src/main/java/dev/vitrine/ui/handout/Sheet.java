@@ -100,6 +100,7 @@ public final class Sheet {
                             "img",
                             "aria-label",
                             figure.caption())
+                    .text("desc", figure.description())
                     .open("use", "href", "#" + id(figure))
                     .close("use")
                     .close("svg")

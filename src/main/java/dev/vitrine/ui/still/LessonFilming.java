@@ -58,7 +58,8 @@ public class LessonFilming extends StillLesson {
         super(next, played, library, LAPTOP);
         this.played = played;
         this.library = library;
-        this.page = new LessonPage(played.lesson(), window().model());
+        this.page =
+                new LessonPage(played.lesson(), window().model(), window().stage()::description);
         this.frames = new LessonFrames(window().layout(), played);
     }
 

@@ -17,7 +17,6 @@ import dev.vitrine.picture.scene.ZoomLevel;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawingInput;
 import dev.vitrine.picture.shapes.DrawingSource;
-import dev.vitrine.picture.shapes.Palette;
 import dev.vitrine.picture.sides.SideHistory;
 import dev.vitrine.picture.sides.SidesLayout;
 import dev.vitrine.ui.draw.FontMeasure;
@@ -116,10 +115,15 @@ public final class LessonStage implements LessonTranscript.Stage {
     @Override
     public Figure draw(String caption) {
         PlayedLesson.State now = played.awaitState(guidance);
-        return played.whilePaused(() -> Figure.of(HeadlessDrawing.of(() -> onPaper(now)), caption));
+        return played.whilePaused(() ->
+                HeadlessDrawing.of(() ->
+                        Figure.of(
+                                onPaper(now),
+                                caption,
+                                source().description(input(now.left(), HEIGHTS[0])))));
     }
 
-    private Drawing drawAt(Snapshot snapshot, Palette palette, double width, double height) {
+    private Drawing drawAt(Snapshot snapshot, double height) {
         layout.setOptions(
                 new StageOptions(
                         true,
@@ -131,19 +135,23 @@ public final class LessonStage implements LessonTranscript.Stage {
                         StageAnswers.NONE,
                         lesson.names()));
         layout.setNeeds(needs);
-        DrawingInput input =
-                new DrawingInput(
-                        snapshot,
-                        StillSnapshots.laterMs(snapshot),
-                        sides == null ? width : Math.max(width, SidesLayout.WIDTH),
-                        sides == null ? height : height + SidesLayout.AROUND,
-                        0,
-                        selected,
-                        palette);
         FontMeasure measure = new FontMeasure();
+        return StillRecords.settled(() -> source().draw(input(snapshot, height), measure));
+    }
 
-        DrawingSource source = sides == null ? layout : sides;
-        return StillRecords.settled(() -> source.draw(input, measure));
+    private DrawingSource source() {
+        return sides == null ? layout : sides;
+    }
+
+    private DrawingInput input(Snapshot snapshot, double height) {
+        return new DrawingInput(
+                snapshot,
+                StillSnapshots.laterMs(snapshot),
+                sides == null ? WIDTH : Math.max(WIDTH, SidesLayout.WIDTH),
+                sides == null ? height : height + SidesLayout.AROUND,
+                0,
+                selected,
+                Theme.LIGHT.palette());
     }
 
     /// Draws the cluster for paper, where pale texts are hard to read: nothing is dimmed. It takes
@@ -153,13 +161,13 @@ public final class LessonStage implements LessonTranscript.Stage {
         if (sides != null) {
             sides.showRight(state.right());
         }
-        Palette palette = Theme.LIGHT.palette();
+
         for (double height : HEIGHTS) {
-            Drawing drawing = drawAt(snapshot, palette, WIDTH, height);
+            Drawing drawing = drawAt(snapshot, height);
             if (layout.level() == ZoomLevel.RECORDS) {
                 return drawing;
             }
         }
-        return drawAt(snapshot, palette, WIDTH, HEIGHTS[0]);
+        return drawAt(snapshot, HEIGHTS[0]);
     }
 }

@@ -36,6 +36,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -51,6 +52,7 @@ public final class LessonPage {
 
     private final Lesson lesson;
     private final LessonModel model;
+    private final Supplier<String> description;
     private final PageFrames frames =
             new PageFrames(
                     say("This lesson is too long for one page. Split it into several lessons."));
@@ -63,7 +65,9 @@ public final class LessonPage {
     private String desk = "";
     private String advice = "";
 
-    public LessonPage(Lesson lesson, LessonModel model) {
+    /// @param description of the stage that the model shows
+    public LessonPage(Lesson lesson, LessonModel model, Supplier<String> description) {
+        this.description = description;
         this.lesson = lesson;
         this.model = model;
     }
@@ -192,7 +196,7 @@ public final class LessonPage {
                         closeUps.parts().stream().map(CloseUps.Part::to).toList()),
                 model.causeProperty().get(),
                 StepText.of(model, lesson, named(wide)),
-                PageFrames.inWords(wide));
+                description.get().lines().toList());
     }
 
     /// A page cannot kill any broker, and a phone needs the room.

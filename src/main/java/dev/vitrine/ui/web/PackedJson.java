@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.vitrine.ui.handout.Html;
 
 import java.io.BufferedOutputStream;
-// user can end the
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -14,7 +13,7 @@ import java.util.Base64;
 import java.util.zip.GZIPOutputStream;
 
 /// Values for the script of a page: a line of JSON for each, in gzip and Base64. So no text of a
-/// element that holds them.
+/// user can end the element that holds them.
 final class PackedJson {
     private static final ObjectMapper JSON = new ObjectMapper();
 

@@ -9,11 +9,11 @@ import dev.vitrine.ui.theme.Theme;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
-// serves both themes.
 import java.util.StringJoiner;
 import java.util.function.Function;
 
 /// The colours of a page as CSS variables, each with a light and a dark value. So one drawing
+/// serves both themes.
 final class PageColors {
     private static final Palette LIGHT = Theme.LIGHT.palette();
     private static final Palette DARK = Theme.DARK.palette();

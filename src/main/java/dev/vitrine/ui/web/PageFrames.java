@@ -1,7 +1,6 @@
 package dev.vitrine.ui.web;
 
 import static dev.vitrine.support.text.Texts.say;
-// of its shapes.
 
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Drawing;
@@ -22,6 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// All drawings of a page. Each shape is stored once, as SVG, and a frame is a list of the numbers
+/// of its shapes.
 public final class PageFrames {
     /// The size of all shapes and frames before compression. A browser holds them in memory.
     public static final long BYTES_MAX = 128L << 20;
@@ -134,6 +134,26 @@ public final class PageFrames {
         html.open("div", "id", "stage", "data-folded", say("Show the whole picture"));
 
         html.empty("div", "id", "strips").empty("div", "id", "spots").close("div").close("div");
+        html.empty(
+                "ul",
+                "id",
+                "described",
+                "class",
+                "unseen",
+                "aria-label",
+                say("The picture in words"));
+        html.empty(
+                "p",
+                "id",
+                "changed",
+                "class",
+                "unseen",
+                "role",
+                "status",
+                "data-new",
+                say("New in the picture: %s", "{0}"),
+                "data-gone",
+                say("No longer in the picture: %s", "{0}"));
         html.empty("p", "id", "news").close("div");
         shapes.writeTo(html, "shapes");
         frames.writeTo(html, "frames");
@@ -141,19 +161,5 @@ public final class PageFrames {
 
     static String description(DrawnElement element) {
         return element.tip().isEmpty() ? element.text() : element.tip();
-    }
-
-    /// What a screen reader gets in place of a drawing.
-    static List<String> inWords(Drawing drawing) {
-        return drawing.elements().stream()
-                .filter(each ->
-                        switch (each.role()) {
-                            case BROKER, REPLICA, CLIENT, GROUP, MEMBER, PARTITION, NOTE -> true;
-                            case BUTTON, BADGE, MESSAGE, RECORD, READING, SIGN -> false;
-                        })
-                .map(PageFrames::description)
-                .filter(each -> !each.isEmpty())
-                .distinct()
-                .toList();
     }
 }

@@ -63,6 +63,7 @@ public final class RunPage {
     private final FontMeasure measure = HeadlessDrawing.of(FontMeasure::new);
     private RecordedMoment moment;
     private Drawing drawing = Drawing.EMPTY;
+    private String description = "";
 
     /// The first frame that has a record; -1 until there is one.
     private int firstRecord = -1;
@@ -128,14 +129,16 @@ public final class RunPage {
                         isAtAnEnd ? DrawingInput.NO_PULSE : ms - part.fromMs());
         drawing = HeadlessDrawing.of(() -> StillRecords.settled(() -> stage.draw(input, measure)));
         ActivityLine last = now.activity().isEmpty() ? null : now.activity().getLast();
+        boolean isDescribed = isAtAnEnd || frame % WORDS_EVERY == 0;
+        if (isDescribed) {
+            description = HeadlessDrawing.of(() -> stage.description(input));
+        }
         shots.add(
                 new Shot(
                         frames.add(drawing),
                         last == null || ms - last.atMs() > NEWS_MS ? "" : say(last.message()),
                         time(ms),
-                        isAtAnEnd || frame % WORDS_EVERY == 0
-                                ? PageFrames.inWords(drawing)
-                                : null));
+                        isDescribed ? description.lines().toList() : null));
     }
 
     /// The time in the run, and the time of day if the recording has it.
@@ -159,7 +162,7 @@ public final class RunPage {
                                 .orElse("");
         Sheet sheet = new Sheet(title, Texts.locale().toLanguageTag());
         sheet.begin(false, about);
-        sheet.figure(Figure.of(drawing, time(part.toMs())));
+        sheet.figure(Figure.of(drawing, time(part.toMs()), description));
         marks(sheet.html(), "h3");
 
         Html html = new Html();

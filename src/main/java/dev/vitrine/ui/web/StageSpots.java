@@ -11,7 +11,6 @@ import dev.vitrine.picture.words.ShownQuestion;
 import dev.vitrine.ui.handout.Html;
 
 import org.jspecify.annotations.Nullable;
-// question, and the rings that
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -19,7 +18,7 @@ import java.util.List;
 import java.util.Locale;
 
 /// The HTML on top of a drawing: the controls of the student's turn, the places that answer a
-/// phrases light.
+/// question, and the rings that phrases light.
 final class StageSpots {
     private static final double RING_GAP = 3;
 

@@ -7,7 +7,6 @@ import dev.vitrine.ui.model.BuildInfo;
 
 import java.io.IOException;
 import java.io.InputStream;
-// that runs no scripts.
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /// Adds a player to a page without scripts. That page is what remains on paper, and in a browser
+/// that runs no scripts.
 final class WebPage {
     /// The modules of the script. Each needs only those before it.
     private static final List<String> SCRIPTS =

@@ -29,6 +29,9 @@ export class Lesson {
   /** @type {Map<string, string>} */
   #answersByStep = new Map()
 
+  /** @type {string[]} */
+  #inWords = []
+
   #endedAtMs = -Infinity
   #text = ''
   #score = byId('score').textContent
@@ -296,7 +299,8 @@ export class Lesson {
     all('#choices button').forEach(each => each.setAttribute('aria-pressed', String(each.dataset.answer === this.#answer)))
     main.textContent = (this.#isActing ? main.dataset.skip : this.#at === OPENING ? main.dataset.start : this.#moment.button) ?? ''
     main.disabled = this.#waitsForAnswer && !this.#selected
-    this.stage.describe(this.#view.inWords)
+    // The page may lay a moment out twice, and must not take back its announcement.
+    if (!this.#isActing && this.#inWords !== this.#view.inWords) this.stage.describe(this.#inWords = this.#view.inWords)
     this.#paintView()
   }
 

@@ -1,5 +1,5 @@
 // Paints frames, and plays them one after the other.
-import { all, byId, element, unpack } from './dom.js'
+import { all, byId, element, filled, unpack } from './dom.js'
 import { fold, placeOf, sizeOf } from './fold.js'
 
 const SVG = 'http://www.w3.org/2000/svg'
@@ -187,9 +187,20 @@ export class Stage {
     return svg
   }
 
-  /** @param {string[]} lines */
+  /**
+   * Gives screen readers the picture, and announces what has changed.
+   * @param {string[]} lines each begins with its thing and a colon
+   */
   describe (lines) {
-    byId('in-words').replaceChildren(...lines.map(line => element('li', line)))
+    const before = all('#described li').map(each => each.textContent)
+    all('#described, #in-words').forEach(list => list.replaceChildren(...lines.map(line => element('li', line))))
+    const thing = (/** @type {string} */ line) => line.split(':')[0]
+    const things = new Set(lines.map(thing))
+    const added = lines.filter(line => !before.includes(line)).join(' ')
+    const gone = before.map(thing).filter(each => !things.has(each)).join(', ')
+    const status = byId('changed')
+    const news = [added && filled(status.dataset.new, added), gone && filled(status.dataset.gone, gone)]
+    status.textContent = before.length === 0 || this.isPlaying ? '' : news.join(' ').trim()
   }
 
   get isPlaying () {

@@ -6,6 +6,8 @@ import static dev.vitrine.support.text.Texts.say;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.TopicView;
 import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.picture.frames.description.AmpleRoom;
+import dev.vitrine.picture.frames.description.StageDescription;
 import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.picture.scene.RetryTopics;
 import dev.vitrine.picture.scene.StageOptions;
@@ -135,16 +137,24 @@ public final class FlowLayout implements DrawingSource {
     }
 
     @Override
+    public String description(DrawingInput input) {
+        return StageDescription.of(
+                describe(input.snapshot()),
+                input,
+                scene(input),
+                contents,
+                ample -> draw(ample, AmpleRoom.LETTERS));
+    }
+
+    private static StageScene scene(DrawingInput input) {
+        return new StageScene(input.snapshot(), input.nowMs(), StageOptions.EXPLORE, List.of());
+    }
+
+    @Override
     public Drawing draw(DrawingInput input, TextMeasure measure) {
         DrawingBuilder drawing = new DrawingBuilder(measure);
         Placer placer = new Placer(drawing, new TakenPlaces(drawing));
-        double height =
-                draw(
-                        drawing,
-                        placer,
-                        input,
-                        new StageScene(
-                                input.snapshot(), input.nowMs(), StageOptions.EXPLORE, List.of()));
+        double height = draw(drawing, placer, input, scene(input));
         placer.draw(new Box(0, 0, input.width(), height));
         return drawing.drawing(input.width(), height);
     }

@@ -182,7 +182,11 @@ public record GroupRule(StageScene scene, GroupView group) {
         return Note.of(
                 "moved-" + id + "-" + group.name(),
                 Look.FILLED_PILL,
-                SignMeaning.of(Sign.NOTE, Ink.ACCENT, subject()),
+                SignMeaning.of(
+                        Sign.NOTE,
+                        Ink.ACCENT,
+                        subject(),
+                        new Subject.OfPartition(id.topic(), id.partition())),
                 say("taken from %s", scene.nameOf(former)),
                 say("took over"));
     }

@@ -417,13 +417,15 @@ final class ReadingRule implements SignRule {
                         : consumer.run().recordsBefore() > 0)) {
             return;
         }
+        long first = reads.isEmpty() ? progress.passed() : reads.getFirst().offset();
         notes.addIfRoom(
                 replica.note(
                                 "began-" + progress.group().name(),
-                                SignMeaning.of(Sign.NOTE, progress.textInk(), replica.subject()),
+                                SignMeaning.of(Sign.NOTE, progress.textInk(), replica.subject())
+                                        .at(first, first + 1),
                                 Look.PILL,
                                 say("%s began here", notes.scene().nameOf(consumer.name())),
                                 say("began here"))
-                        .before(reads.isEmpty() ? progress.passed() : reads.getFirst().offset()));
+                        .before(first));
     }
 }

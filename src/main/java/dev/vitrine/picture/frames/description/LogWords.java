@@ -1,0 +1,135 @@
+package dev.vitrine.picture.frames.description;
+
+import static dev.vitrine.support.text.Texts.say;
+
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
+import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.model.projection.snapshot.Snapshot.Range;
+import dev.vitrine.model.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.picture.frames.parts.StageLogs;
+import dev.vitrine.picture.logs.Cell;
+import dev.vitrine.picture.logs.LogRow;
+import dev.vitrine.picture.logs.OffsetWindow;
+import dev.vitrine.picture.logs.RecordState;
+import dev.vitrine.picture.logs.RecordText;
+import dev.vitrine.picture.logs.Truncation;
+import dev.vitrine.run.RecordRow;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// What the cells of one log show without words: its offsets, and the states and contents of its
+/// records.
+record LogWords(LogRow row, List<Cell> cells) {
+    /// The pitch of a cell with a name.
+    private static final double PITCH = 44;
+
+    private static final Set<Sign> TELL_STATE =
+            EnumSet.of(Sign.DELETED, Sign.LOST, Sign.UNACKNOWLEDGED, Sign.UNCOMMITTED_RECORDS);
+
+    /// @param shown the offsets that have a cell; null for a row without cells
+    static LogWords of(
+            StageLogs logs,
+            NodeView node,
+            PartitionView partition,
+            ReplicaView log,
+            @Nullable Range shown) {
+        Range offsets = shown == null ? new Range(log.logEndOffset(), log.logEndOffset()) : shown;
+        OffsetWindow window = new OffsetWindow(0, PITCH, offsets.from(), (int) offsets.size());
+        LogRow row = logs.briefRow(node, partition, log, window);
+        List<Cell> cells =
+                new ArrayList<>(
+                        row.cells(window).stream().filter(each -> each.ghost() == null).toList());
+        for (Truncation cut : row.truncations()) {
+            row.cells(new OffsetWindow(0, PITCH, cut.place(), window.columns())).stream()
+                    .filter(each -> each.ghost() != null)
+                    .forEach(cells::add);
+        }
+        return new LogWords(row, cells);
+    }
+
+    String offsets() {
+        Range all = new Range(row.log().logStartOffset(), row.log().logEndOffset());
+        return all.size() == 0 ? say("no records") : Clause.named(List.of(all));
+    }
+
+    /// The signs of the log, and the states of cells that no sign tells.
+    List<Clause> withStates(List<Clause> signs) {
+        boolean isStopped = signs.stream().anyMatch(each -> each.sign() == Sign.BARRIER);
+        List<Range> told =
+                signs.stream()
+                        .filter(each -> TELL_STATE.contains(each.sign()))
+                        .flatMap(each -> Stream.ofNullable(each.offsets()))
+                        .toList();
+        Stream<Clause> states =
+                cells.stream()
+                        .filter(each ->
+                                each.state() != RecordState.COMMITTED
+                                        && !Range.contains(told, each.offset()))
+                        .map(each ->
+                                new Clause(
+                                        List.of(),
+                                        null,
+                                        each.state().text(),
+                                        new Range(each.offset(), each.offset() + 1)));
+        return Stream.concat(
+                        signs.stream()
+                                .filter(each -> !isStopped || each.sign() != Sign.COPY_LINE)
+                                .map(this::withoutEmptyPlaces),
+                        states)
+                .toList();
+    }
+
+    /// The box of the active segment reaches beyond the last record.
+    private Clause withoutEmptyPlaces(Clause clause) {
+        Range at = clause.offsets();
+        return at == null || clause.sign() != Sign.ACTIVE_SEGMENT
+                ? clause
+                : new Clause(
+                        clause.about(),
+                        clause.sign(),
+                        clause.text(),
+                        new Range(at.from(), Math.max(at.from(), row.log().logEndOffset())));
+    }
+
+    /// Whether records before the first cell are left out, with their signs.
+    boolean hasOlder() {
+        return !cells.isEmpty() && cells.getFirst().offset() > row.log().logStartOffset();
+    }
+
+    /// `3 key Ann, “pizza”` for each record whose content is known.
+    List<String> records() {
+        return cells.stream()
+                .filter(cell -> cell.state() != RecordState.DELETED)
+                .flatMap(cell ->
+                        Stream.ofNullable(cell.record())
+                                .map(record ->
+                                        cell.offset()
+                                                + " "
+                                                + content(record, cell.isTombstone())
+                                                + (cell.ghost() == null
+                                                        ? ""
+                                                        : " (" + cell.state().text() + ")")))
+                .toList();
+    }
+
+    private static String content(RecordRow record, boolean isTombstone) {
+        if (record.control() != null) {
+            return say("marker");
+        }
+        boolean hasKey = RecordText.hasKey(record);
+        String value = hasKey ? RecordText.belowKey(record) : RecordText.withoutFilling(record);
+        String quoted =
+                value.isEmpty() || isTombstone ? value : say("“%s”", RecordText.brief(value));
+        return hasKey
+                ? Sentences.joined(
+                        List.of(say("key %s", RecordText.brief(record.key())), quoted), ", ")
+                : value.isEmpty() ? RecordText.onCell(record) : quoted;
+    }
+}

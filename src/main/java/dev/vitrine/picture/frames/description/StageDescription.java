@@ -1,0 +1,339 @@
+package dev.vitrine.picture.frames.description;
+
+import static dev.vitrine.support.text.Texts.say;
+
+import dev.vitrine.engine.event.TopicPartition;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.model.projection.snapshot.Snapshot.GroupView;
+import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
+import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.model.projection.snapshot.Snapshot.Range;
+import dev.vitrine.model.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.picture.frames.parts.StageLogs;
+import dev.vitrine.picture.scene.Membership;
+import dev.vitrine.picture.scene.NamedRows;
+import dev.vitrine.picture.scene.RecordContents;
+import dev.vitrine.picture.scene.Replication;
+import dev.vitrine.picture.scene.StageClient;
+import dev.vitrine.picture.scene.StageScene;
+import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.DrawingInput;
+import dev.vitrine.picture.shapes.NumberFormats;
+import dev.vitrine.picture.words.NodeStateText;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// A picture of the stage as sentences, one thing a line: the producers, the brokers, the
+/// partitions with their logs, and the groups with their consumers.
+///
+/// The words are those of the picture itself, laid out in [AmpleRoom]. So a new sign needs nothing
+/// here. What the picture shows without words, such as a wire or the length of a log, comes from
+/// its scene.
+public final class StageDescription {
+    /// A line counts further partitions.
+    private static final int PARTITIONS_MAX = 200;
+
+    private final StageScene scene;
+    private final StageLogs logs;
+    private final ThingNames names;
+    private final Set<Subject> drawn;
+    private final Map<Subject, Range> cells;
+    private final Sentences sentences = new Sentences();
+
+    /// The clauses that are in no sentence yet.
+    private final Map<Subject, List<Clause>> open = new LinkedHashMap<>();
+
+    private StageDescription(StageLogs logs, Drawing drawing) {
+        this.logs = logs;
+        this.scene = logs.scene();
+        this.names = new ThingNames(scene);
+        DrawnWords words = new DrawnWords(drawing, names.headings());
+        this.drawn = words.things();
+        this.cells = words.cells();
+        words.clauses().stream()
+                .map(names::complete)
+                .filter(each -> each.text().codePoints().anyMatch(Character::isLetterOrDigit))
+                // In a lesson, a note without a thing marks an answer. The lesson's text has that.
+                .filter(each ->
+                        each.sign() != null
+                                || !each.about().isEmpty()
+                                || !scene.options().isLesson())
+                .sorted(Comparator.comparing(each -> each.sign() != Sign.STATE))
+                .forEach(each ->
+                        open.computeIfAbsent(each.thing(), _ -> new ArrayList<>()).add(each));
+    }
+
+    /// @param summary the first line
+    /// @param layout draws the scene with [AmpleRoom#LETTERS]
+    public static String of(
+            String summary,
+            DrawingInput moment,
+            StageScene scene,
+            RecordContents contents,
+            Function<DrawingInput, Drawing> layout) {
+        StageLogs logs =
+                new StageLogs(
+                        new DrawingBuilder(AmpleRoom.LETTERS),
+                        moment.palette(),
+                        scene,
+                        contents,
+                        moment.highlight());
+        return new StageDescription(logs, AmpleRoom.layOut(moment, scene, contents, layout))
+                .write(summary);
+    }
+
+    private String write(String summary) {
+        sentences.add(
+                Sentences.joined(
+                        clauses(
+                                new Subject.OfCluster(),
+                                summary,
+                                scene.leftOut().words(scene.snapshot())),
+                        "; "));
+        StageClient.left(scene).forEach(this::client);
+        scene.nodes().forEach(this::node);
+        List<PartitionView> partitions = scene.partitions();
+        partitions.stream().limit(PARTITIONS_MAX).forEach(this::partition);
+        if (partitions.size() > PARTITIONS_MAX) {
+            sentences.add(
+                    say(
+                            "Not described: %s more {partition|partitions}",
+                            partitions.size() - PARTITIONS_MAX));
+            open.keySet().removeIf(thing -> NamedRows.partitionOf(thing).findAny().isPresent());
+        }
+        Map<String, List<StageClient>> consumers = new TreeMap<>();
+        StageClient.right(scene).stream()
+                .sorted(Comparator.comparing(StageClient::name))
+                .forEach(each ->
+                        consumers
+                                .computeIfAbsent(each.groupName(), _ -> new ArrayList<>())
+                                .add(each));
+        scene.groups().forEach(each -> consumers.putIfAbsent(each.name(), List.of()));
+        consumers.forEach((name, members) -> {
+            Stream.ofNullable(scene.snapshot().group(name)).forEach(this::group);
+            members.forEach(this::client);
+        });
+        // A client that the step will start has only an outline.
+        drawn.stream()
+                .filter(thing ->
+                        thing instanceof Subject.OfClient(String name)
+                                && scene.clients().stream()
+                                        .noneMatch(each -> each.name().equals(name))
+                                && consumers.values().stream()
+                                        .flatMap(List::stream)
+                                        .noneMatch(each -> each.name().equals(name)))
+                .forEach(thing ->
+                        sentences.add(names.of(thing), clauses(thing, say("not here yet"))));
+        List.copyOf(open.keySet()).forEach(thing -> sentences.add(names.of(thing), clauses(thing)));
+        return sentences.text();
+    }
+
+    private boolean isDrawn(Subject thing) {
+        return drawn.contains(thing) || open.containsKey(thing) || cells.containsKey(thing);
+    }
+
+    private List<Clause> take(Subject thing) {
+        return Objects.requireNonNullElseGet(open.remove(thing), ArrayList::new);
+    }
+
+    /// The facts that the picture has no words for, and then its words about a thing.
+    private List<String> clauses(Subject thing, String... facts) {
+        List<String> said = Clause.merged(take(thing));
+        return Stream.concat(
+                        Stream.of(facts)
+                                .filter(fact ->
+                                        said.stream()
+                                                .noneMatch(each ->
+                                                        each.regionMatches(
+                                                                true, 0, fact, 0, fact.length()))),
+                        said.stream())
+                .toList();
+    }
+
+    private void client(StageClient client) {
+        Subject thing = new Subject.OfClient(client.name());
+        if (isDrawn(thing)) {
+            String name = names.of(thing);
+            sentences.add(
+                    switch (client.kind()) {
+                        case PRODUCER -> say("Producer %s", name);
+                        case CONSUMER -> say("Consumer %s", name);
+                        case OTHER -> say("Client %s", name);
+                    },
+                    clauses(thing, wires(client), output(client)));
+        }
+    }
+
+    private String wires(StageClient client) {
+        if (client.member() != null
+                && client.isHere()
+                && scene.options().explains(Term.CONSUMER_GROUP)) {
+            String owned =
+                    new Membership(client)
+                            .owned().stream()
+                                    .map(TopicPartition::toString)
+                                    .sorted()
+                                    .collect(Collectors.joining(", "));
+            return owned.isEmpty() ? say("has no partition") : say("is assigned %s", owned);
+        }
+        ClientView view = client.view();
+        if (view == null || !view.isHere()) {
+            return "";
+        }
+        boolean writes = client.kind() == StageClient.Kind.PRODUCER;
+        String topics = String.join(", ", writes ? view.writes() : view.topics());
+        return topics.isEmpty()
+                ? ""
+                : writes ? say("writes to %s", topics) : say("is connected to %s", topics);
+    }
+
+    private String output(StageClient reader) {
+        return scene.pipelines().stream()
+                .filter(each -> each.reader().name().equals(reader.name()))
+                .map(each -> say("writes to %s", each.writer().topic()))
+                .collect(Collectors.joining(", "));
+    }
+
+    private void node(NodeView node) {
+        Subject thing = new Subject.OfNode(node.id());
+        if (isDrawn(thing)) {
+            sentences.add(names.of(thing), clauses(thing, NodeStateText.of(node.state())));
+        }
+    }
+
+    private void partition(PartitionView partition) {
+        Subject topic = new Subject.OfTopic(partition.id().topic());
+        sentences.add(names.of(topic), clauses(topic));
+        Replication replication = new Replication(scene, partition);
+        List<NodeView> homes =
+                scene.brokers().stream()
+                        .filter(node -> isDrawn(replication.replica(node.id())))
+                        .sorted(Comparator.comparing(node -> node.id() != partition.leader()))
+                        .toList();
+        boolean hasBrokers =
+                homes.stream().anyMatch(node -> drawn.contains(new Subject.OfNode(node.id())));
+        boolean namesLeader =
+                hasBrokers
+                        && scene.options().explains(Term.LEADER)
+                        && !partition.isOffline()
+                        && partition.replicas().size() > 1;
+        String name = partition.id().toString();
+        sentences.add(
+                name,
+                clauses(
+                        replication.subject(),
+                        namesLeader ? say("leader on broker %s", partition.leader()) : ""));
+        Set<String> listed = new HashSet<>();
+        for (NodeView node : homes) {
+            Subject replica = replication.replica(node.id());
+            String place = hasBrokers ? names.of(replica) : name;
+            ReplicaView log = partition.log(node.id());
+            if (log == null) {
+                sentences.add(place, clauses(replica, say("no records")));
+            } else {
+                log(
+                        place,
+                        replica,
+                        LogWords.of(logs, node, partition, log, cells.get(replica)),
+                        listed);
+            }
+        }
+    }
+
+    /// @param listed the records that another log of the partition has listed
+    private void log(String place, Subject replica, LogWords log, Set<String> listed) {
+        open.put(replica, log.withStates(take(replica)));
+        sentences.add(place, clauses(replica, log.offsets()));
+        String heading =
+                !listed.isEmpty()
+                        ? say("Other records of %s", place)
+                        : log.hasOlder()
+                                ? say("Records of %s (older ones are not described)", place)
+                                : say("Records of %s", place);
+        List<String> records =
+                log.records().stream().filter(each -> !listed.contains(each)).toList();
+        listed.addAll(records);
+        sentences.add(heading, records);
+    }
+
+    private void group(GroupView group) {
+        Subject thing = new Subject.OfGroup(group.name());
+        if (!isDrawn(thing)) {
+            return;
+        }
+        List<Clause> all = take(thing);
+        String members =
+                group.members().stream()
+                        .map(each -> scene.nameOf(Membership.clientOf(group, each)))
+                        .sorted()
+                        .collect(Collectors.joining(", "));
+        List<String> own =
+                new ArrayList<>(
+                        Clause.merged(
+                                all.stream().filter(each -> each.partitions().isEmpty()).toList()));
+        if (drawn.contains(thing)) {
+            own.addFirst(
+                    members.isEmpty()
+                            ? say("no member")
+                            : say("{1$member|members} %2$s", group.members().size(), members));
+        }
+        sentences.add(names.of(thing), own);
+        String name =
+                scene.options().explains(Term.CONSUMER_GROUP)
+                        ? names.of(thing)
+                        : scene.nameOf(group.name());
+        for (PartitionView partition : scene.partitions().stream().limit(PARTITIONS_MAX).toList()) {
+            List<Clause> here =
+                    all.stream()
+                            .filter(each -> each.partitions().contains(partition.id()))
+                            .toList();
+            sentences.add(
+                    say("%s in %s", name, partition.id()), progress(group, partition.id(), here));
+        }
+    }
+
+    private List<String> progress(GroupView group, TopicPartition id, List<Clause> signs) {
+        if (signs.stream().anyMatch(each -> each.sign() == Sign.READERS)) {
+            // The readers of a rebalance follow each other, and one may come back.
+            return signs.stream()
+                    .map(Clause::text)
+                    .reduce((one, next) -> say("%s, then %s", one, next))
+                    .stream()
+                    .toList();
+        }
+        List<String> said = new ArrayList<>(Clause.merged(signs));
+        if (signs.stream().noneMatch(each -> each.sign() == Sign.COMMITTED)) {
+            committed(group, id).ifPresent(said::addFirst);
+        }
+        return said;
+    }
+
+    /// Only one group of a row has a flag. The others have a bar, whose number could answer an open
+    /// question.
+    private Optional<String> committed(GroupView group, TopicPartition id) {
+        boolean isSaid =
+                scene.options().explains(Term.COMMITTED_OFFSET)
+                        && !group.isShared()
+                        && !scene.options().answers().isOpen();
+        return group.lags().stream()
+                .filter(each -> isSaid && each.id().equals(id) && each.committed() >= 0)
+                .findFirst()
+                .map(each -> say("committed %s", NumberFormats.grouped(each.committed())));
+    }
+}

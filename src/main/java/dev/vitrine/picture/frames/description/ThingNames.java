@@ -1,0 +1,73 @@
+package dev.vitrine.picture.frames.description;
+
+import static dev.vitrine.support.text.Texts.say;
+
+import dev.vitrine.model.projection.snapshot.Snapshot.TopicView;
+import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.picture.scene.StageScene;
+
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// How a description calls things, and the words for what a sign shows by its place or its shape.
+record ThingNames(StageScene scene) {
+    String of(Subject thing) {
+        return switch (thing) {
+            case Subject.OfNode(int node) ->
+                    scene.controllers().stream().anyMatch(each -> each.id() == node)
+                            ? say("Controller %s", node)
+                            : say("Broker %d", node);
+            case Subject.OfTopic(String topic) -> say("Topic %s", topic);
+            case Subject.OfPartition(String topic, int number) -> topic + "-" + number;
+            case Subject.OfReplica(String topic, int number, int node) ->
+                    say("%s on broker %s", topic + "-" + number, node);
+            case Subject.OfClient(String client) -> scene.nameOf(client);
+            case Subject.OfGroup(String group) -> say("Group %s", scene.nameOf(group));
+            default -> say("The stage");
+        };
+    }
+
+    /// The headings of cards and rows.
+    Set<String> headings() {
+        return Stream.of(
+                        scene.nodes().stream().map(each -> of(new Subject.OfNode(each.id()))),
+                        scene.topics().stream().map(TopicView::name),
+                        scene.partitions().stream().map(each -> each.id().toString()),
+                        scene.snapshot().clients().stream().map(each -> scene.nameOf(each.name())),
+                        scene.groups().stream()
+                                .map(each -> say("group %s", scene.nameOf(each.name()))))
+                .flatMap(each -> each)
+                .collect(Collectors.toSet());
+    }
+
+    /// The clause as it reads without the picture.
+    Clause complete(Clause clause) {
+        // The sentence begins with the name of a group, which its flag may have, too.
+        String name =
+                clause.thing() instanceof Subject.OfGroup(String group)
+                        ? scene.nameOf(group) + ": "
+                        : "";
+        String text = clause.text().substring(clause.text().startsWith(name) ? name.length() : 0);
+        return clause.withText(
+                switch (clause.sign()) {
+                    case ANSWER -> withOtherEnd(say("answer: %s", text), clause);
+                    case BARRIER, BOOTSTRAP_SERVER, KEPT, METADATA, SENT_AGAIN, THROTTLED ->
+                            withOtherEnd(text, clause);
+                    case CHANGELOG, REPARTITION_TOPIC -> say("writes to %s", text);
+                    case PORT -> text.startsWith(":") ? say("port %s", text.substring(1)) : text;
+                    case ACL -> "ACL: " + text;
+                    case TIMES -> say("timestamp %s", text);
+                    case VALUE -> say("value %s", text);
+                    case COPY_LINE -> text.isEmpty() ? say("copies") : text;
+                    case NOBODY_READS -> text.isEmpty() ? say("nobody reads") : text;
+                    case PIN -> withOtherEnd(say("note “%s”", text), clause);
+                    case null, default -> text;
+                });
+    }
+
+    /// A sign on a line or an arrow also names the other end.
+    private String withOtherEnd(String text, Clause clause) {
+        return clause.about().size() < 2 ? text : text + " (" + of(clause.about().get(1)) + ")";
+    }
+}
