@@ -138,10 +138,10 @@ public final class SidesLayout implements DrawingSource {
     public String description(DrawingInput input) {
         right.followOptions(left);
         List<String> lines = new ArrayList<>(List.of(describe(input.snapshot()) + "."));
-        left.description(input).lines().forEach(line -> lines.add(say("Left: %s", line)));
+        left.description(input).lines().forEach(line -> lines.add(say("Left side") + ", " + line));
         right.description(input.with(onRight))
                 .lines()
-                .forEach(line -> lines.add(say("Right: %s", line)));
+                .forEach(line -> lines.add(say("Right side") + ", " + line));
         List<Differences.Row> rows = history.between(input.snapshot(), onRight).different();
         lines.add(rows.isEmpty() ? say("Nothing differs") + "." : say("What differs") + ":");
         rows.forEach(row -> lines.add(DifferenceStrip.sentence(row, left.options().names()) + "."));

@@ -7,11 +7,15 @@ import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.scene.StageScene;
 
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// How a description calls things, and the words for what a sign shows by its place or its shape.
 record ThingNames(StageScene scene) {
+    /// The badge in the heading of a broker.
+    private static final Pattern PORT = Pattern.compile(":\\d+");
+
     String of(Subject thing) {
         return switch (thing) {
             case Subject.OfNode(int node) ->
@@ -55,14 +59,15 @@ record ThingNames(StageScene scene) {
                     case BARRIER, BOOTSTRAP_SERVER, KEPT, METADATA, SENT_AGAIN, THROTTLED ->
                             withOtherEnd(text, clause);
                     case CHANGELOG, REPARTITION_TOPIC -> say("writes to %s", text);
-                    case PORT -> text.startsWith(":") ? say("port %s", text.substring(1)) : text;
+
                     case ACL -> "ACL: " + text;
                     case TIMES -> say("timestamp %s", text);
                     case VALUE -> say("value %s", text);
                     case COPY_LINE -> text.isEmpty() ? say("copies") : text;
                     case NOBODY_READS -> text.isEmpty() ? say("nobody reads") : text;
                     case PIN -> withOtherEnd(say("note “%s”", text), clause);
-                    case null, default -> text;
+                    case null, default ->
+                            PORT.matcher(text).matches() ? say("port %s", text.substring(1)) : text;
                 });
     }
 
