@@ -182,12 +182,11 @@ final class Play implements Callable<Integer> {
     /// @param first the outcome of the puzzle's first solution
     private Outcome playOtherChecks(Lesson puzzle, Outcome first, TextLesson text)
             throws InterruptedException {
-        List<Lesson> checks = new PuzzleLessons(puzzle).checks();
+        List<PuzzleLessons.Check> checks = new PuzzleLessons(puzzle).checks();
         Outcome all = first;
-        for (int i = 1; i < checks.size(); i++) {
-            String name = PuzzleLessons.nameOfCheck(i);
-            spec.commandLine().getOut().printf("%nNext: %s%n", name);
-            all = all.and(name, play(checks.get(i), text));
+        for (PuzzleLessons.Check each : checks.subList(1, checks.size())) {
+            spec.commandLine().getOut().printf("%nNext: %s%n", each.name());
+            all = all.and(each.name(), play(each.lesson(), text));
         }
         spec.commandLine()
                 .getOut()

@@ -127,13 +127,8 @@ final class Rehearse implements Callable<Integer> {
         List<Runs> all = new ArrayList<>();
         for (Lesson lesson : read) {
             if (lesson.isPuzzle()) {
-                List<Lesson> checks = new PuzzleLessons(lesson).checks();
-                for (int i = 0; i < checks.size(); i++) {
-                    all.add(
-                            start(
-                                    lesson.id() + ", " + PuzzleLessons.nameOfCheck(i),
-                                    checks.get(i),
-                                    rehearsal));
+                for (PuzzleLessons.Check each : new PuzzleLessons(lesson).checks()) {
+                    all.add(start(lesson.id() + ", " + each.name(), each.lesson(), rehearsal));
                 }
             } else {
                 all.add(start(lesson.id(), lesson, rehearsal));

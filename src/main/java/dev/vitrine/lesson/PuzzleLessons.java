@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /// Turns the moves in a puzzle into lessons that a player can play.
 public record PuzzleLessons(Lesson lesson) {
@@ -117,16 +116,18 @@ public record PuzzleLessons(Lesson lesson) {
                         prevention.task());
     }
 
-    /// Each stored solution, and after it the same moves with their remedy.
-    public List<Lesson> checks() {
-        return puzzle().solutions().stream()
-                .flatMap(each -> Stream.of(solved(each), prevention(each)))
-                .toList();
-    }
+    /// @param name for reports: `solution 1`, `remedy 1`
+    public record Check(String name, Lesson lesson) {}
 
-    /// What reports call one of the [#checks]: `solution 1`, `remedy 1`, `solution 2`.
-    public static String nameOfCheck(int index) {
-        return (index % 2 == 0 ? "solution " : "remedy ") + (index / 2 + 1);
+    /// Each stored solution, and after it the same moves with their remedy.
+    public List<Check> checks() {
+        List<Check> checks = new ArrayList<>();
+        List<Puzzle.Solution> solutions = puzzle().solutions();
+        for (int i = 0; i < solutions.size(); i++) {
+            checks.add(new Check("solution " + (i + 1), solved(solutions.get(i))));
+            checks.add(new Check("remedy " + (i + 1), prevention(solutions.get(i))));
+        }
+        return List.copyOf(checks);
     }
 
     /// The clients of a puzzle never rest, so each picture varies.
