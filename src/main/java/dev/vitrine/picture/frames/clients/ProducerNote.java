@@ -4,6 +4,7 @@ import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.cluster.workload.ledger.RecordFate;
 import dev.vitrine.engine.event.TopicPartition;
+import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.model.projection.snapshot.ClientMetadata;
@@ -25,6 +26,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
@@ -152,7 +154,7 @@ record ProducerNote(
                 newest.put(key, fate.partition());
             }
         }
-        if (newest.size() > KEYS_MAX) {
+        if (newest.size() > KEYS_MAX || isAsked(newest.keySet())) {
             return List.of();
         }
         Map<Integer, List<String>> keys = new TreeMap<>();
@@ -167,6 +169,18 @@ record ProducerNote(
             }
         });
         return note(lines, false);
+    }
+
+    /// Whether the open question is about a record with one of these keys, and not about the note.
+    private boolean isAsked(Set<String> keys) {
+        StageOptions options = scene.options();
+        return options.answers().isOpen()
+                && !options.refersTo(Sign.NOTE, new Subject.OfClient(producer.name()))
+                && options.actions().stream()
+                        .anyMatch(each ->
+                                each instanceof Action.Send send
+                                        && send.producer().equals(producer.name())
+                                        && keys.contains(send.key()));
     }
 
     /// How many records in a row went to each partition, the newest last.

@@ -153,7 +153,7 @@ public record ProgressRule(StageScene scene, LogRow row, ReadCells readings) {
         List<String> forms =
                 new ArrayList<>(isOneOfSeveral ? List.of(whole, brief) : List.of(brief));
         // During a question the explanation would be the answer.
-        if (isNamed && progress().committed() >= 0 && options().answers().offered().isEmpty()) {
+        if (isNamed && progress().committed() >= 0 && !options().answers().isOpen()) {
             forms.addFirst(explained(forms.getFirst()));
         }
         return Optional.of(
@@ -269,7 +269,9 @@ public record ProgressRule(StageScene scene, LogRow row, ReadCells readings) {
 
     /// The records that the group has committed, and has not read.
     public Optional<Note> notDone() {
-        if (!hasBrackets() || !options().explains(Term.COMMITTED_OFFSET)) {
+        // During a question the student draws this conclusion, from the flag and the ticks.
+        boolean isAsked = options().answers().isOpen() && !isNamed(Sign.UNREAD);
+        if (isAsked || !hasBrackets() || !options().explains(Term.COMMITTED_OFFSET)) {
             return Optional.empty();
         }
         String count =
