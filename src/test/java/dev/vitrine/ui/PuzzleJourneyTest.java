@@ -5,7 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vitrine.Sweep;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.ui.model.ChallengeModel;
+import dev.vitrine.ui.model.ClusterStatus;
 import dev.vitrine.ui.offer.Offers;
 
 import javafx.scene.control.ComboBox;
@@ -16,6 +20,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 
 /// A student meets the rules of a puzzle, wins it by mouse, and prevents the harm.
 
@@ -96,5 +102,36 @@ final class PuzzleJourneyTest {
         reads("#remedy-cost", "only two brokers");
         assertThat(open.shown().isUp(2)).isFalse();
         assertThat(Fx.on(() -> open.window().lessons().sheet().challenges())).isEmpty();
+    }
+
+    @Test
+    void aLostMajorityIsToldInWordsThatWereTaught() {
+        reads("#puzzle-status", "3 moves left");
+        open.click(open.window().stage(), "kill-2");
+        reads("#puzzle-status", "2 moves left");
+        open.click(open.window().stage(), "kill-3");
+        reads("#news-text", "nobody can choose");
+        Await.until("the top bar", () -> !noController().isEmpty());
+
+        assertThat(Fx.on(() -> texts()))
+                .filteredOn(each -> each.matches("(?is).*(controller|quorum|generation|fenced).*"))
+                .isEmpty();
+    }
+
+    private String noController() {
+        return ClusterStatus.of(open.window().shown()).noController().text();
+    }
+
+    /// What a student reads without opening a panel.
+    private List<String> texts() {
+        Drawing stage = open.window().stage().drawing();
+        return Stream.of(
+                        Stream.of(noController()),
+                        Stream.of("#news-text", "#news-more")
+                                .map(id -> ((Labeled) open.node(id)).getText()),
+                        stage.labels().stream().map(Shape.Label::text),
+                        stage.elements().stream().map(DrawnElement::tip))
+                .flatMap(each -> each)
+                .toList();
     }
 }

@@ -66,10 +66,10 @@ final class WelcomeJourneyTest {
             awaitText(
                     open,
                     "#who-took-over",
-                    "Two of three controllers are dead, so nobody can choose a new leader.");
+                    "Two of three brokers are dead, so nobody can choose a new leader.");
             assertThat(Fx.on(() -> text(open, "#sentence")))
                     .isEqualTo(
-                            "The kitchen waits for orders. These brokers are the controllers, too."
+                            "The kitchen waits for orders. Here the brokers decide by majority."
                                     + " Restart one (↻).");
             open.click(open.window().layout().stage(), "restart-2");
             awaitText(open, "#sentence", "Orders lost: 0. The kitchen goes on cooking.");

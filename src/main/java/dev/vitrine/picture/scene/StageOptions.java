@@ -105,6 +105,10 @@ public record StageOptions(
                 .mayChange()
                 .forEach(each -> Term.called(each.setting()).ifPresent(terms::add));
         terms.removeAll(BESIDE_LESSONS);
+        // Free play offers each puzzle also before the lesson on rebalances.
+        if (puzzle.references().stream().noneMatch(each -> each.sign() == Sign.GENERATION)) {
+            terms.remove(Term.GENERATION);
+        }
         return new StageOptions(
                 false, terms, List.of(), isWon ? puzzle.references() : List.of(), null);
     }

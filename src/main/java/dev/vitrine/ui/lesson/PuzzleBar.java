@@ -139,7 +139,7 @@ public final class PuzzleBar extends VBox {
             case STOPPED -> "";
             case WON ->
                     puzzle.solutions().size() > 1
-                            ? say("There is another way. Can you find it?")
+                            ? say("This puzzle has another solution, too.")
                             : "";
             case SOLVING -> {
                 if (!state.history().isEmpty()

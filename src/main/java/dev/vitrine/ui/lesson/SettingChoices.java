@@ -152,6 +152,7 @@ final class SettingChoices extends VBox {
                     }
                 });
         name.setLabelFor(choice);
+        name.setWrapText(true);
         name.setMinHeight(Region.USE_PREF_SIZE);
         choices.put(setting, choice);
         return new VBox(3, name, choice);

@@ -6,6 +6,7 @@ import static dev.vitrine.support.text.Texts.say;
 import dev.vitrine.model.projection.finding.Findings;
 import dev.vitrine.model.projection.snapshot.ClusterCounts;
 import dev.vitrine.model.projection.snapshot.Incident;
+import dev.vitrine.model.projection.snapshot.Majority;
 import dev.vitrine.model.projection.snapshot.Observation;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
@@ -27,7 +28,7 @@ import java.util.stream.Collectors;
 ///   created
 /// @param rebalances `kitchen: 5 rebalances in 30 s`
 /// @param lag `billing falls behind: 12 000 records, growing`
-/// @param noController `no controller`, but not before the first one
+/// @param noController `no controller` or `no new leaders`, but not before the first controller
 /// @param bootstrap the brokers' addresses for clients, running ones first; empty before the first
 public record ClusterStatus(
         Trouble violated,
@@ -184,9 +185,10 @@ public record ClusterStatus(
                 || (seen != null && !seen.lacksController())) {
             return Trouble.NONE;
         }
+        String text = say(Majority.isOfBrokers(snapshot) ? "no new leaders" : "no controller");
         return new Trouble(
-                        say("no controller"),
-                        say("no controller"),
+                        text,
+                        text,
                         say("Without an active controller, no partition gets a new leader."))
                 .since(snapshot, Incident.Kind.BROKERS_DOWN);
     }

@@ -40,7 +40,20 @@ public final class SettingText {
             case ChangeableSetting.PARTITIONS -> say("number of partitions");
             case ChangeableSetting.CONSUMERS -> say("number of consumers");
             case ChangeableSetting.REPLICAS -> say("brokers with a copy");
-            default -> setting.setting();
+            default -> explained(setting.setting());
+        };
+    }
+
+    /// A puzzle offers a setting of Kafka before a lesson has explained it.
+    private static String explained(String name) {
+        return switch (name) {
+            case "min.insync.replicas" -> say("copies needed (%s)", name);
+            case "isolation.level" -> say("which records it may read (%s)", name);
+            case "partitioner.class" -> say("how it picks a partition (%s)", name);
+            case "max.poll.interval.ms" -> say("time limit for its work (%s)", name);
+            case "retention.ms" -> say("time to keep (%s)", name);
+            case "cleanup.policy" -> say("how it cleans up (%s)", name);
+            default -> name;
         };
     }
 

@@ -5,6 +5,7 @@ import static dev.vitrine.support.text.Texts.say;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.model.fault.Fault;
 import dev.vitrine.model.projection.snapshot.FrameTraffic.Held;
+import dev.vitrine.model.projection.snapshot.Majority;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.MemberView;
 import dev.vitrine.model.projection.snapshot.Subject;
@@ -106,7 +107,10 @@ public record Offers(Snapshot now, @Nullable LiveRun run) {
                         say("Time is paused. Resume it first."))
                 .unless(
                         isRequest && !now.controller().isKnown(),
-                        say("The cluster has no active controller now."));
+                        say(
+                                Majority.isOfBrokers(now)
+                                        ? "The brokers cannot agree on a change now."
+                                        : "The cluster has no active controller now."));
     }
 
     /// Why a puzzle or a challenge does not allow these actions; empty if nothing forbids them.

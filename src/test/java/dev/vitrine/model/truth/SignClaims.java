@@ -27,7 +27,7 @@ final class SignClaims {
     private static void ofBar(Claims claims) {
         claims.add(
                 "bar",
-                "no controller",
+                "no (?:controller|new leaders)",
                 (_, truth) ->
                         truth.votersThatWork() < 2
                                 || !truth.faults.isEmpty()

@@ -184,7 +184,7 @@ kill 3
 kill 2
 ? Broker 2 was silent.*
 kill 3
-? Two of three controllers are dead.*
+? Two of three brokers are dead.*
 """));
     }
 

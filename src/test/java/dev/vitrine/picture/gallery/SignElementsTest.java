@@ -173,7 +173,7 @@ class SignElementsTest {
                     case MATRIX, ROWS, RECORDS -> "leader · ";
                 };
         assertThat(replica(drawing, 2).text()).isEqualTo("orders-0 " + sign + "offline");
-        assertThat(replica(drawing, 2).tip()).contains("leader until the controller elects");
+        assertThat(replica(drawing, 2).tip()).contains("leader until a new one is elected");
     }
 
     @ParameterizedTest

@@ -82,29 +82,51 @@ record ClusterFindings(Snapshot now, Waits waits) {
         }
         boolean areDead = silent.stream().noneMatch(NodeView::isUp);
         Message text =
-                voters.size() == 1
-                        ? Message.of(
-                                areDead
-                                        ? "The only controller is dead, so nobody can choose a new"
-                                                + " leader."
-                                        : "The only controller does not answer, so nobody can"
-                                                + " choose a new leader.")
-                        : Message.of(
-                                areDead
-                                        ? "%s controllers {2$is|are} dead, so nobody can choose a"
-                                                + " new leader."
-                                        : "%s controllers {2$does|do} not answer, so nobody can"
-                                                + " choose a new leader.",
-                                share(silent.size(), voters.size()),
-                                silent.size());
+                Majority.isOfBrokers(now)
+                        ? tooFewBrokers(silent.size(), voters.size(), areDead)
+                        : tooFewControllers(silent.size(), voters.size(), areDead);
         Message advice =
                 silent.stream().allMatch(NodeView::broker) && areDead
-                        ? Message.of("These brokers are the controllers, too. Restart one (↻).")
+                        ? Message.of(
+                                Majority.isOfBrokers(now)
+                                        ? "Here the brokers decide by majority. Restart one (↻)."
+                                        : "These brokers are the controllers, too. Restart one"
+                                                + " (↻).")
                         : Message.EMPTY;
         return Optional.of(
                 ofNodes(Kind.NO_MAJORITY, silent, text)
                         .decidedBy("", advice)
                         .because(waits.nodes().noController()));
+    }
+
+    /// If the only broker is dead, all are down, which is another finding.
+    private static Message tooFewBrokers(int silent, int all, boolean areDead) {
+        return all == 1
+                ? Message.of("The only broker does not answer.")
+                : Message.of(
+                        areDead
+                                ? "%s brokers {2$is|are} dead, so nobody can choose a new leader."
+                                : "%s brokers {2$does|do} not answer, so nobody can choose a new"
+                                        + " leader.",
+                        share(silent, all),
+                        silent);
+    }
+
+    private static Message tooFewControllers(int silent, int all, boolean areDead) {
+        return all == 1
+                ? Message.of(
+                        areDead
+                                ? "The only controller is dead, so nobody can choose a new leader."
+                                : "The only controller does not answer, so nobody can choose a new"
+                                        + " leader.")
+                : Message.of(
+                        areDead
+                                ? "%s controllers {2$is|are} dead, so nobody can choose a new"
+                                        + " leader."
+                                : "%s controllers {2$does|do} not answer, so nobody can choose a"
+                                        + " new leader.",
+                        share(silent, all),
+                        silent);
     }
 
     /// The usual case has words, because digits would read like the numbers of brokers.

@@ -16,6 +16,12 @@ public record Majority(long running, long all) {
         return new Majority(running, voters.size());
     }
 
+    /// Whether each node is a broker and a controller. Then texts for beginners can say "broker".
+    public static boolean isOfBrokers(Snapshot snapshot) {
+        return !snapshot.isWatched()
+                && snapshot.nodes().stream().allMatch(node -> node.broker() && node.controller());
+    }
+
     public boolean isLost() {
         return all > 0 && 2 * running <= all;
     }

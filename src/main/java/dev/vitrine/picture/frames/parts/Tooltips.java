@@ -2,6 +2,7 @@ package dev.vitrine.picture.frames.parts;
 
 import static dev.vitrine.support.text.Texts.say;
 
+import dev.vitrine.lesson.Term;
 import dev.vitrine.model.projection.snapshot.GroupProtocol;
 import dev.vitrine.model.projection.snapshot.OutsideClient;
 import dev.vitrine.model.projection.snapshot.Snapshot;
@@ -39,10 +40,11 @@ public final class Tooltips {
         if (node.state() == NodeState.PAUSED) {
             tip.append(": " + say("its connections stay open, but it answers nothing"));
         }
-        if (snapshot.controller().node() == node.id()) {
+        boolean knowsController = scene.options().explains(Term.CONTROLLER);
+        if (knowsController && snapshot.controller().node() == node.id()) {
             tip.append(", " + say("active controller, epoch %s", snapshot.controller().epoch()));
         }
-        if (node.fenced()) {
+        if (knowsController && node.fenced()) {
             tip.append(", " + say("fenced: it cannot lead partitions"));
         }
         if (scene.isLagging(node)) {
@@ -83,8 +85,7 @@ public final class Tooltips {
                     case GONE ->
                             say(
                                     partition.leader() == node.id()
-                                            ? "offline, leader until the controller elects a new"
-                                                    + " one"
+                                            ? "offline, leader until a new one is elected"
                                             : "offline, log as last seen");
                 };
         StringBuilder tip = new StringBuilder(say("%s on broker %s", partition.id(), node.id()));

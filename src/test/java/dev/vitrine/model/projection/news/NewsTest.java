@@ -311,8 +311,8 @@ final class NewsTest extends EventsByHand {
         kill(2);
         assertThat(headline())
                 .containsExactly(
-                        "Two of three controllers are dead, so nobody can choose a new leader.",
-                        "These brokers are the controllers, too. Restart one (↻).");
+                        "Two of three brokers are dead, so nobody can choose a new leader.",
+                        "Here the brokers decide by majority. Restart one (↻).");
         kill(3);
         assertThat(headline().getFirst())
                 .isEqualTo("All brokers are down, so nobody stores new records.");
