@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.picture.shapes.Shape;
-/// What the pictures of the first lessons must not say, from their stored runs.
 import dev.vitrine.run.player.Audience;
 import dev.vitrine.ui.draw.HeadlessDrawing;
 import dev.vitrine.ui.slide.PlayedLesson;
@@ -21,6 +20,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
+/// What the pictures of the first lessons must not say, from their stored runs.
 @Tag("slow")
 final class FirstStepsPicturesTest {
     private static final LessonLibrary SHIPPED =
