@@ -1,4 +1,4 @@
-/// What is wrong or surprising at one moment, as typed values. The sentence below the stage, *Why?*
-/// and the command line only show these. Begin with
+/// What is wrong or surprising at one moment, as typed values. *Why?* and the command line show
+/// them. So does the sentence below the stage, which also shows news and outcomes. Begin with
 /// [dev.vitrine.model.projection.finding.Findings].
 package dev.vitrine.model.projection.finding;

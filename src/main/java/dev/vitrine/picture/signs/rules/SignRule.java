@@ -3,8 +3,9 @@ package dev.vitrine.picture.signs.rules;
 import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
 
-/// Says what is true and worth saying about one subject, without pixels. Each arrangement of the
-/// stage shows the same notes. A new rule is a class and a line in [SignRules].
+/// Says what is true and worth saying about one subject, without pixels. The arrangements in
+/// `picture.frames` make further signs themselves, which can differ between them. A new rule is a
+/// class and a line in [SignRules].
 interface SignRule {
     default void ofReplica(ShownReplica replica, Notes notes) {}
 
