@@ -9,6 +9,7 @@ import dev.vitrine.ui.course.StartOptions;
 import dev.vitrine.ui.draw.Picture;
 import dev.vitrine.ui.panel.OfferMenu;
 import dev.vitrine.ui.theme.Theme;
+import dev.vitrine.ui.view.timeline.TimelineView;
 
 import javafx.application.Platform;
 import javafx.geometry.Point2D;
@@ -30,12 +31,17 @@ final class ManualPictures {
     /// The shop sends for this long before the broker dies, so that the logs have records.
     private static final long FILLING_MS = 12_000;
 
-    private static final long SETTLING_MS = 2_000;
+    private static final long SETTLING_MS = 3_000;
+
+    /// The timeline shows the failover, this long before the end of its exhibit. In the whole run,
+    /// arrows cross the labels.
+    private static final long TIMELINE_FROM_MS = 5_600;
+
+    private static final long TIMELINE_TO_MS = 2_550;
 
     /// The exhibit for each picture of a drawing.
     private static final Map<String, String> EXHIBITS =
             Map.ofEntries(
-                    Map.entry("timeline", "timeline-failover"),
                     Map.entry("logs", "microscope-acks-1-lost"),
                     Map.entry("groups", "groups-eager"),
                     Map.entry("transactions", "transactions-states"),
@@ -52,6 +58,7 @@ final class ManualPictures {
     public static void main(String[] args) throws IOException {
         write("lesson", KeyMomentsTest.picture("kill-the-leader"));
         writeFreePlay();
+        write("timeline", Fx.on(ManualPictures::timeline));
         write("time-bar", TimeBarGoldenTest.picture(Look.LIGHT));
         for (Map.Entry<String, String> each : EXHIBITS.entrySet()) {
             Exhibit exhibit = Exhibits.named(each.getValue());
@@ -73,10 +80,15 @@ final class ManualPictures {
             open.click("#course-explore");
             Await.until("the orders", () -> open.hasElement("replica-orders-2@3"));
             letRun(window, FILLING_MS);
+            // A travelling record could cover a flag.
+            open.click(window.stage(), "pause-shop");
+            letRun(window, SETTLING_MS);
             open.offer("replica-orders-0@2");
             open.robot.moveTo("#offered-lead");
             write("menu", Fx.on(() -> withMenu(window)));
             open.robot.type(KeyCode.ESCAPE, KeyCode.ESCAPE);
+            open.click(window.stage(), "resume-shop");
+            letRun(window, SETTLING_MS);
             open.click(window.stage(), "kill-2");
             open.robot.moveTo(0, 0);
             Await.until(
@@ -126,5 +138,21 @@ final class ManualPictures {
                         0,
                         0);
         return all;
+    }
+
+    private static Image timeline() {
+        Exhibit exhibit = Exhibits.named("timeline-failover");
+        TimelineView view = (TimelineView) exhibit.source().get();
+        view.filter("Produce");
+        view.show(exhibit.nowMs() - TIMELINE_FROM_MS, exhibit.nowMs() - TIMELINE_TO_MS);
+        return Picture.of(
+                view,
+                exhibit.snapshot(),
+                exhibit.nowMs(),
+                null,
+                Theme.LIGHT,
+                exhibit.width(),
+                exhibit.height(),
+                1);
     }
 }
