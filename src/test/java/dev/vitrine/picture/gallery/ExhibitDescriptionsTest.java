@@ -61,6 +61,10 @@ final class ExhibitDescriptionsTest {
             assertThat(each.snapshot().nodes())
                     .filteredOn(NodeView::broker)
                     .allSatisfy(node -> assertThat(whole).contains("Broker " + node.id() + ": "));
+            assertThat(each.snapshot().groups())
+                    .filteredOn(group -> !group.members().isEmpty())
+                    .allSatisfy(
+                            group -> assertThat(whole).contains("Group " + group.name() + ": "));
         }
     }
 }

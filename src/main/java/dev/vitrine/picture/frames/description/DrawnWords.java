@@ -2,6 +2,7 @@ package dev.vitrine.picture.frames.description;
 
 import dev.vitrine.model.projection.snapshot.Snapshot.Range;
 import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.picture.frames.parts.StageButton;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.DrawnElement.Role;
@@ -86,11 +87,13 @@ final class DrawnWords {
         }
     }
 
-    /// What has a card or a row.
+    /// What has a card or a row, or is only counted because all columns are taken.
     Set<Subject> things() {
         return elements.stream()
-                .filter(each -> isCard(each))
-                .flatMap(each -> about(each).stream())
+                .flatMap(each ->
+                        each.value() instanceof StageButton.More more
+                                ? more.hidden().stream().map(StageButton.Hidden::subject)
+                                : about(each).stream().filter(_ -> isCard(each)))
                 .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 

@@ -168,7 +168,9 @@ public final class StageDescription {
 
     private void client(StageClient client) {
         Subject thing = new Subject.OfClient(client.name());
-        if (isDrawn(thing)) {
+        if (isDrawn(thing)
+                || (client.member() != null
+                        && drawn.contains(new Subject.OfGroup(client.groupName())))) {
             String name = names.of(thing);
             sentences.add(
                     switch (client.kind()) {
@@ -262,7 +264,7 @@ public final class StageDescription {
         sentences.add(place, clauses(replica, log.offsets()));
         String heading =
                 !listed.isEmpty()
-                        ? say("Other records of %s", place)
+                        ? say("More records of %s", place)
                         : log.hasOlder()
                                 ? say("Records of %s (older ones are not described)", place)
                                 : say("Records of %s", place);

@@ -42,7 +42,7 @@ public final class FlowLayout implements DrawingSource {
 
     private static final int PROGRAMS_MAX = 40;
 
-    /// The most partitions whose records the stage keeps. With more, cells have no names.
+    /// With more partitions, cells have no names.
     private static final int NAMED_ROWS_MAX = 32;
 
     /// A narrower stage has a [StackedFlow].

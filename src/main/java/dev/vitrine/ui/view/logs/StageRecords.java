@@ -25,8 +25,8 @@ import java.util.function.LongSupplier;
 /// Records with the same offset and leader epoch are the same on all replicas. So only the leader's
 /// log is read, as long as it has what a replica has.
 public final class StageRecords implements RecordContents {
-    /// The partitions whose records are kept.
-    private static final int PARTITIONS_MAX = 32;
+    /// The partitions whose records are kept: more than a description has rows with records.
+    private static final int PARTITIONS_MAX = 256;
 
     private final LogPort port;
     private final LongSupplier nanos;
