@@ -5,6 +5,7 @@ import dev.vitrine.support.failure.CommandException;
 import dev.vitrine.support.output.OutputKind;
 import dev.vitrine.ui.draw.Picture;
 import dev.vitrine.ui.still.LessonScreenshots.Format;
+import dev.vitrine.ui.still.LessonScreenshots.Layout;
 import dev.vitrine.ui.still.Screenshot;
 import dev.vitrine.ui.theme.Theme;
 
@@ -18,7 +19,7 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// The options of `play` that write or compare pictures of the lesson view.
+/// The options of `play` that write or compare pictures of the window.
 final class PictureOptions {
     private static final String SIZE_DEFAULT = "1280x800";
     private static final Pattern SIZE =
@@ -28,17 +29,32 @@ final class PictureOptions {
             names = "--shots",
             paramLabel = "DIR",
             description =
-                    "Write pictures of the lesson view: of each question, and before and after each"
-                            + " step.")
+                    "Write pictures of the window, each also as a text: of each question, and"
+                            + " before and after each step.")
     private @Nullable Path shots;
 
     @Option(
             names = "--compare",
             paramLabel = "DIR",
             description =
-                    "Compare the pictures with those that --shots wrote to this folder. If one"
-                            + " differs, write the difference beside it and exit with code 1.")
+                    "Compare the pictures and their texts with those that --shots wrote to this"
+                            + " folder. If one differs, show the difference and exit with code 1.")
     private @Nullable Path compare;
+
+    @Option(
+            names = "--text",
+            description =
+                    "With --compare: compare only the texts. Unlike pixels, they are the same on"
+                            + " every system.")
+    private boolean isOnlyText;
+
+    @Option(
+            names = "--layout",
+            paramLabel = "NAME",
+            description =
+                    "What the pictures show: lesson (default), or explore for the panels of free"
+                            + " play.")
+    private @Nullable Layout layout;
 
     @Option(
             names = "--size",
@@ -60,6 +76,14 @@ final class PictureOptions {
         if (!wanted && (size != null || theme != null)) {
             throw new CommandException("--size and --theme need --shots or --compare");
         }
+        if (!wanted && layout != null) {
+            throw new CommandException("--layout needs --shots or --compare");
+        }
+        if (isOnlyText && compare == null) {
+            throw new CommandException(
+                    "--text needs --compare; --shots always writes the texts, and --headless plays"
+                            + " a lesson as text");
+        }
         return wanted;
     }
 
@@ -79,12 +103,17 @@ final class PictureOptions {
                 "the width in --size", width, Format.WIDTH_MIN, Format.SIDE_MAX);
         CommandException.checkRange(
                 "the height in --size", height, Format.HEIGHT_MIN, Format.SIDE_MAX);
-        return new Format(width, height, theme == null ? Theme.DARK : theme);
+        return new Format(
+                width,
+                height,
+                theme == null ? Theme.DARK : theme,
+                false,
+                layout == null ? Layout.LESSON : layout);
     }
 
     /// The pictures of `--compare`; null without it.
     @Nullable KeptPictures kept() {
-        return compare == null ? null : new KeptPictures(compare);
+        return compare == null ? null : new KeptPictures(compare, isOnlyText);
     }
 
     /// Makes the folder of `--shots`, if there is one.
@@ -109,13 +138,14 @@ final class PictureOptions {
         }
     }
 
-    /// Writes a picture to the folder of `--shots`, if there is one.
+    /// Writes a picture and its text to the folder of `--shots`, if there is one.
     void write(Screenshot taken) {
         if (shots == null) {
             return;
         }
         Path file = shots.resolve(taken.name() + ".png");
         OutputCheck.require(OutputKind.PNG, file);
+        PictureTextFile.write(taken.text(), shots.resolve(taken.name() + PictureTextFile.ENDING));
         try {
             Picture.write(taken.picture(), file);
         } catch (IOException e) {

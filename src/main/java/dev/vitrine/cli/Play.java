@@ -255,7 +255,7 @@ final class Play implements Callable<Integer> {
         if (differences.isEmpty()) {
             spec.commandLine().getOut().println("Compared " + kept.summary() + ": no difference.");
         }
-        differences.forEach(spec.commandLine().getErr()::println);
+        differences.stream().flatMap(String::lines).forEach(spec.commandLine().getErr()::println);
     }
 
     private static Map<String, String> solution(Lesson lesson, Path file) {

@@ -368,6 +368,11 @@ final class TopBar implements RunTitle {
         }
     }
 
+    void hideAddress() {
+        bootstrap.setVisible(false);
+        row.fit();
+    }
+
     void setWatched(boolean isWatched) {
         PanelParts.show(add, !isWatched);
         PanelParts.show(undo, !isWatched);

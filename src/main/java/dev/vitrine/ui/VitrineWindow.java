@@ -100,6 +100,7 @@ public final class VitrineWindow implements AutoCloseable {
     final FilePrompt files;
     final ViewTabs tabs;
     private final RecordBrowser records;
+    private final LessonFocus focus;
     final Sessions sessions;
     final Forks forks;
     final Overlays overlays;
@@ -143,8 +144,7 @@ public final class VitrineWindow implements AutoCloseable {
         records = new RecordBrowser(view, current, commands, notifications, tabs, bar, popovers);
 
         // The run, and what acts on it.
-        LessonFocus focus =
-                new LessonFocus(model, view.layout(), view.stage(), tabs.drawer()::open);
+        focus = new LessonFocus(model, view.layout(), view.stage(), tabs.drawer()::open);
         ClusterChoice choice = new ClusterChoice(options.cluster(), preferences);
         sessions =
                 new Sessions(
@@ -525,6 +525,11 @@ public final class VitrineWindow implements AutoCloseable {
     public void showAsOnProjector() {
         lesson.setLecture(true);
         appearance.setLecture(true);
+    }
+
+    /// Prepares the layout with all panels for still pictures.
+    public StillPanels stillPanels() {
+        return new StillPanels(view, bar, news, focus);
     }
 
     public LessonModel lesson() {

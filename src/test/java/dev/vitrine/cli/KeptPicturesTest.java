@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.ui.draw.Picture;
+import dev.vitrine.ui.still.PictureText;
 import dev.vitrine.ui.still.Screenshot;
 
 import org.junit.jupiter.api.BeforeEach;
@@ -15,11 +16,13 @@ import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 import javax.imageio.ImageIO;
 
 final class KeptPicturesTest {
     private static final int WHITE = 0xffffffff;
+    private static final PictureText TEXT = new PictureText("", List.of(), List.of());
 
     @TempDir private Path folder;
 
@@ -38,8 +41,8 @@ final class KeptPicturesTest {
     }
 
     private KeptPictures compared(String name, BufferedImage actual) {
-        KeptPictures kept = new KeptPictures(folder);
-        kept.compare(new Screenshot(name, actual, null));
+        KeptPictures kept = new KeptPictures(folder, false);
+        kept.compare(new Screenshot(name, actual, TEXT, null));
         return kept;
     }
 
@@ -67,10 +70,10 @@ final class KeptPicturesTest {
     @Test
     void onlyTheAreaThatVariesMayDiffer() {
         Box left = new Box(0, 0, 32, 50);
-        KeptPictures inside = new KeptPictures(folder);
-        inside.compare(new Screenshot("1.1", withLine(32), left));
-        KeptPictures beyond = new KeptPictures(folder);
-        beyond.compare(new Screenshot("1.1", withLine(64), left));
+        KeptPictures inside = new KeptPictures(folder, false);
+        inside.compare(new Screenshot("1.1", withLine(32), TEXT, left));
+        KeptPictures beyond = new KeptPictures(folder, false);
+        beyond.compare(new Screenshot("1.1", withLine(64), TEXT, left));
 
         assertThat(inside.differences()).isEmpty();
         assertThat(inside.summary()).isEqualTo("1 picture, 1 of them without the stage");
@@ -117,7 +120,7 @@ final class KeptPicturesTest {
 
     @Test
     void folderWithoutPicturesIsRejected() {
-        assertThatThrownBy(() -> new KeptPictures(folder.resolve("none")))
+        assertThatThrownBy(() -> new KeptPictures(folder.resolve("none"), false))
                 .hasMessageContaining("there are no pictures in");
     }
 }

@@ -84,7 +84,15 @@ final class PlayPicturesTest {
     @Test
     void eachWaitForTheStudentHasAPictureOfTheChosenSizeAndTheme() throws IOException {
         assertThat(kept.toFile().list())
-                .containsExactlyInAnyOrder("1.1-before.png", "1.1.png", "1.2-ask.png", "1.2.png");
+                .containsExactlyInAnyOrder(
+                        "1.1-before.png",
+                        "1.1.png",
+                        "1.2-ask.png",
+                        "1.2.png",
+                        "1.1-before.txt",
+                        "1.1.txt",
+                        "1.2-ask.txt",
+                        "1.2.txt");
         BufferedImage picture = read(kept.resolve("1.1.png"));
         assertThat(picture.getWidth()).isEqualTo(WIDTH);
         assertThat(picture.getHeight()).isEqualTo(HEIGHT);
@@ -97,6 +105,17 @@ final class PlayPicturesTest {
 
         assertThat(run.err()).isEmpty();
         assertThat(run.exit()).isZero();
+        assertThat(run.out()).contains("Compared 4 pictures: no difference.");
+    }
+
+    @Test
+    void secondRunHasTheSamePanels() {
+        assertThat(play(LESSON, "--layout", "explore", "--shots", folder.toString()).exit())
+                .isZero();
+
+        Run run = play(LESSON, "--layout", "explore", "--compare", folder.toString());
+
+        assertThat(run.err()).isEmpty();
         assertThat(run.out()).contains("Compared 4 pictures: no difference.");
     }
 
@@ -114,7 +133,15 @@ final class PlayPicturesTest {
         assertThat(run.err().lines())
                 .satisfiesExactly(
                         line -> assertThat(line).contains("1.2-ask.png differs in"),
-                        line -> assertThat(line).contains("1.2.png differs in"));
+                        line -> assertThat(line).endsWith("1.2-ask.txt differs:"),
+                        line -> assertThat(line).isEqualTo("  kept: 2: One of the other two."),
+                        line -> assertThat(line).isEqualTo("  new:  2: One of the other twa."),
+                        line -> assertThat(line).endsWith("1.2-ask.actual.txt."),
+                        line -> assertThat(line).contains("1.2.png differs in"),
+                        line -> assertThat(line).endsWith("1.2.txt differs:"),
+                        line -> assertThat(line).endsWith("right answer: One of the other two."),
+                        line -> assertThat(line).endsWith("right answer: One of the other twa."),
+                        line -> assertThat(line).endsWith("1.2.actual.txt."));
         assertThat(copy.resolve("1.2.difference.png")).isNotEmptyFile();
         assertThat(Files.readString(report))
                 .contains("\"passed\" : false", "\"picture\" : \"1.2.png\"", "1.2-ask.png")
@@ -149,6 +176,10 @@ final class PlayPicturesTest {
                     --shots NEW --size 100x720    | the width in --size must be from 480 to 4096
                     --shots NEW --size 1280x99999 | the height in --size must be from 600 to 4096
                     --shots NEW --theme blue      | --theme
+                    --shots NEW --text            | --text needs --compare
+                    --layout explore              | --layout needs --shots or --compare
+                    --shots NEW --layout wide     | --layout
+                    --compare NEW --text          | there are no texts of pictures in
                     --compare NEW                 | there are no pictures in
                     --shots KEPT --compare KEPT   | --shots would overwrite the pictures
                     """)

@@ -276,8 +276,8 @@ public final class LessonSchema {
                             "varies",
                             new Bool(),
                             "Whether the stage after the step differs from run to run, for example"
-                                + " because a producer keeps sending. Then play --compare checks"
-                                + " only the texts. Default: false."),
+                                + " because a producer keeps sending. Then play --compare leaves"
+                                + " out the stage. Default: false."),
                     field(
                             "introduces",
                             new Items(new Kind.Suggested(Term.words()), 0, Term.values().length),

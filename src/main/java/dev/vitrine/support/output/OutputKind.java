@@ -33,6 +33,10 @@ public enum OutputKind {
     JSON_REPORT("a report", "\\s*\\{\\s*\"(scenario|exercise)\"\\s*:\\s*\""),
     XML_REPORT("a report", "(<\\?xml[^>]*>)?\\s*<testsuite"),
     PNG("a PNG picture", "\u0089PNG"),
+    /// An editor may have saved it as UTF-16, with a zero beside each letter.
+    PICTURE_TEXT(
+            "the text of a picture",
+            "[\u00FE\u00FF\\x00\\s]*" + String.join("\\x00?", "Vitrine picture: ".split(""))),
     GIF("a GIF picture", "GIF8"),
     SVG("an SVG picture", "<svg", ".svg"),
     MERMAID("a Mermaid diagram", "sequenceDiagram", ".mmd");

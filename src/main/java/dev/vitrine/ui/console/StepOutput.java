@@ -53,6 +53,11 @@ public final class StepOutput {
         return pane;
     }
 
+    /// The same lines as plain text.
+    public static List<String> texts(List<CommandOutput> outputs) {
+        return lines(outputs).stream().map(ConsoleLine::text).toList();
+    }
+
     static List<ConsoleLine> lines(List<CommandOutput> outputs) {
         List<ConsoleLine> lines = new ArrayList<>();
         for (CommandOutput output : outputs) {

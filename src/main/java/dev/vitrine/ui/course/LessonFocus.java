@@ -36,7 +36,7 @@ public final class LessonFocus {
         this.tabs = tabs;
     }
 
-    void follow(ViewDirective.Resolved directive) {
+    public void follow(ViewDirective.Resolved directive) {
         if (directive.selected() != null) {
             model.selectionProperty().set(directive.selected());
         }

@@ -5,7 +5,6 @@ import static dev.vitrine.support.text.Texts.say;
 import dev.vitrine.lesson.Challenge;
 import dev.vitrine.lesson.GlossaryTerm;
 import dev.vitrine.lesson.Lesson;
-import dev.vitrine.lesson.Puzzle;
 import dev.vitrine.ui.glossary.GlossaryPanel;
 import dev.vitrine.ui.glossary.KeptFocus;
 import dev.vitrine.ui.glossary.LinkedText;
@@ -29,7 +28,6 @@ import javafx.scene.layout.VBox;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /// The strip below the stage in a challenge: the goal, what the test does and finds, a hint, and
@@ -86,21 +84,17 @@ final class ChallengeStrip extends Strip {
         State state = challenge.stateProperty().get();
         Set<GlossaryTerm> linked = new HashSet<>();
         List<Node> parts = new ArrayList<>();
-        parts.add(glossary.text(sentence(lesson, now, state), LessonStyles.GOAL, "goal", linked));
+        parts.add(glossary.text(challenge.sentence(), LessonStyles.GOAL, "goal", linked));
         if (!challenge.hasVerdict() && challenge.eventProperty().get().isEmpty()) {
             String about = lesson.chapters().getFirst().title();
             parts.add(glossary.text(about, LessonStyles.HINT, "about-test", linked));
         }
-        if (state == State.PASSED) {
-            remedy(lesson)
-                    .ifPresent(it ->
-                            parts.add(
-                                    glossary.text(
-                                            say("The cost: %s", it.cost()),
-                                            LessonStyles.ONCE_MORE,
-                                            "remedy-cost",
-                                            linked)));
-        }
+        challenge
+                .cost()
+                .ifPresent(cost ->
+                        parts.add(
+                                glossary.text(
+                                        cost, LessonStyles.ONCE_MORE, "remedy-cost", linked)));
         if (state == State.PASSED && !lesson.learnt().isEmpty()) {
             parts.add(new LearntList(lesson.learnt()));
         } else {
@@ -121,38 +115,8 @@ final class ChallengeStrip extends Strip {
         setAccessibleText(spoken(parts));
     }
 
-    /// The most important sentence: the goal, what happens, or the result.
-    private String sentence(Lesson lesson, Challenge now, State state) {
-        String event = challenge.eventProperty().get();
-        if (!event.isEmpty()) {
-            return event;
-        }
-        return switch (state) {
-            case STARTING, CHANGING, TESTING -> lesson.summary();
-            case FAILED, BROKEN -> say("The cluster does not pass the test yet. Change a setting.");
-            case PASSED ->
-                    remedy(lesson)
-                            .map(Puzzle.Remedy::explanation)
-                            .orElse(
-                                    now.success().isEmpty()
-                                            ? say("The cluster passes the test.")
-                                            : now.success());
-        };
-    }
-
-    private Optional<Puzzle.Remedy> remedy(Lesson lesson) {
-        return Optional.ofNullable(lesson.puzzle())
-                .flatMap(it -> it.prevention().remedyOf(challenge.valuesProperty().get()));
-    }
-
     private Node row(Result result) {
-        String sign =
-                switch (result.verdict()) {
-                    case OPEN, SO_FAR -> "○";
-                    case HOLDS -> "✓";
-                    case FAILS -> "✗";
-                };
-        Label mark = new Label(sign);
+        Label mark = new Label(result.sign());
         mark.setMinWidth(Region.USE_PREF_SIZE);
         mark.getStyleClass()
                 .add(

@@ -7,6 +7,7 @@ import dev.vitrine.lesson.Expectation;
 import dev.vitrine.lesson.FactResult;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.Puzzle;
 import dev.vitrine.ui.model.LessonModel.Verdict;
 
 import javafx.beans.property.IntegerProperty;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// What a challenge shows in the lesson view.
 ///
@@ -47,7 +49,15 @@ public final class ChallengeModel {
     /// A fact that the test checks.
     ///
     /// @param found what the test found, as a sentence; empty if the fact holds or is open
-    public record Result(String id, String text, Verdict verdict, String found) {}
+    public record Result(String id, String text, Verdict verdict, String found) {
+        public String sign() {
+            return switch (verdict) {
+                case OPEN, SO_FAR -> "○";
+                case HOLDS -> "✓";
+                case FAILS -> "✗";
+            };
+        }
+    }
 
     private final ObjectProperty<@Nullable Lesson> lesson =
             new SimpleObjectProperty<>(this, "lesson");
@@ -118,6 +128,37 @@ public final class ChallengeModel {
             event.set(say("The test has no result: %s.", outcome.broken()));
             state.set(State.BROKEN);
         }
+    }
+
+    /// The most important sentence: the goal, what happens, or the result.
+    public String sentence() {
+        Lesson shown = lesson.get();
+        Challenge now = challenge();
+        if (shown == null || now == null || !event.get().isEmpty()) {
+            return event.get();
+        }
+        return switch (state.get()) {
+            case STARTING, CHANGING, TESTING -> shown.summary();
+            case FAILED, BROKEN -> say("The cluster does not pass the test yet. Change a setting.");
+            case PASSED ->
+                    remedy().map(Puzzle.Remedy::explanation)
+                            .orElse(
+                                    now.success().isEmpty()
+                                            ? say("The cluster passes the test.")
+                                            : now.success());
+        };
+    }
+
+    /// What the remedy of a puzzle costs, once it has passed the test.
+    public Optional<String> cost() {
+        return remedy().filter(_ -> state.get() == State.PASSED)
+                .map(it -> say("The cost: %s", it.cost()));
+    }
+
+    private Optional<Puzzle.Remedy> remedy() {
+        return Optional.ofNullable(lesson.get())
+                .map(Lesson::puzzle)
+                .flatMap(it -> it.prevention().remedyOf(values.get()));
     }
 
     /// Whether a challenge is shown, and its test is passed or failed.

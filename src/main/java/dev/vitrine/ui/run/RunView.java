@@ -169,10 +169,15 @@ public final class RunView implements AutoCloseable {
             SecondStage beside = new SecondStage(this, second, session, side);
             second.setListener(beside);
             second.show(side.run());
-            sides = beside.layout();
-            sides.explore(CONTROLS_HEIGHT);
-            choosePicture();
+            showSides(beside.layout());
         }
+    }
+
+    /// Draws two clusters. The caller gives the layout the states of the second one.
+    public void showSides(SidesLayout both) {
+        sides = both;
+        both.explore(CONTROLS_HEIGHT);
+        choosePicture();
     }
 
     /// Whether the stage has two clusters.

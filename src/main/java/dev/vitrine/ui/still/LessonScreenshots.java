@@ -10,12 +10,18 @@ import dev.vitrine.ui.theme.Theme;
 
 import java.util.function.Consumer;
 
-/// Takes a picture of the lesson view at each moment of a [StillLesson].
+/// Takes a picture of the window at each moment of a [StillLesson].
 public final class LessonScreenshots extends StillLesson {
+    /// The lesson view, or the panels of free play.
+    public enum Layout {
+        LESSON,
+        EXPLORE
+    }
+
     /// The size of the window in pixels, and its colours.
     ///
     /// @param isLecture whether it is on a projector, with large letters
-    public record Format(int width, int height, Theme theme, boolean isLecture) {
+    public record Format(int width, int height, Theme theme, boolean isLecture, Layout layout) {
         public static final int WIDTH_MIN = (int) ScaledRoot.WIDTH_MIN;
         public static final int HEIGHT_MIN = (int) WindowPreferences.SIDE_MIN;
 
@@ -24,6 +30,10 @@ public final class LessonScreenshots extends StillLesson {
 
         public Format(int width, int height, Theme theme) {
             this(width, height, theme, false);
+        }
+
+        public Format(int width, int height, Theme theme, boolean isLecture) {
+            this(width, height, theme, isLecture, Layout.LESSON);
         }
     }
 

@@ -6,8 +6,9 @@ import org.jspecify.annotations.Nullable;
 
 import java.awt.image.BufferedImage;
 
-/// A picture of the lesson view.
+/// A picture of the window, and its text.
 ///
 /// @param name of its file, without the ending
-/// @param varying the area that differs from run to run, in pixels; null for none
-public record Screenshot(String name, BufferedImage picture, @Nullable Box varying) {}
+/// @param varying the area of the stage in pixels, if it differs from run to run; else null
+public record Screenshot(
+        String name, BufferedImage picture, PictureText text, @Nullable Box varying) {}

@@ -234,6 +234,7 @@ public abstract class StillLesson extends ForwardingAudience implements AutoClos
     @Override
     public void onFact(FactResult result) {
         super.onFact(result);
+        play.onFact(result);
         play.show(() -> model.challenge().show(result));
     }
 

@@ -1,5 +1,6 @@
 package dev.vitrine.ui.still;
 
+import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.ViewDirective;
 import dev.vitrine.lesson.file.LessonLibrary;
@@ -11,6 +12,7 @@ import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.sides.SideHistory;
 import dev.vitrine.support.text.Texts;
+import dev.vitrine.ui.StillPanels;
 import dev.vitrine.ui.VitrineWindow;
 import dev.vitrine.ui.common.ScaledRoot;
 import dev.vitrine.ui.common.WindowPreferences;
@@ -29,11 +31,13 @@ import dev.vitrine.ui.theme.Theme;
 import javafx.geometry.Bounds;
 import javafx.scene.Parent;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/// The window with its lesson view, never shown on a screen, for still pictures. It leaves out what
+/// The window with a lesson, never shown on a screen, for still pictures. It leaves out what
 /// differs between two runs: moving dots, ports, the order of records from several partitions, the
 /// sentence on what just happened, and the views beside the stage, which show times. On the JavaFX
 /// thread.
@@ -41,6 +45,11 @@ final class StillWindow implements AutoCloseable {
     private final VitrineWindow window;
     private final RecordContents contents;
     private final ReceivedRecords history;
+    private final String options;
+
+    /// Null if all pictures have the lesson view.
+    private final @Nullable StillPanels panels;
+
     private boolean varies;
 
     /// @param library in the language of the lesson
@@ -49,16 +58,22 @@ final class StillWindow implements AutoCloseable {
         preferences.size(format.width(), format.height());
         preferences.look(format.theme() == Theme.DARK ? Look.DARK : Look.LIGHT);
         preferences.motion(Motion.REDUCED);
+        preferences.open("left", true);
         Texts.use(library.phrases());
         window = new VitrineWindow(StartOptions.ofFreePlay(0), preferences, library);
 
+        panels = format.layout() == LessonScreenshots.Layout.EXPLORE ? window.stillPanels() : null;
+        options = PictureText.optionsOf(library.language(), format.layout());
         model().glossaryProperty().set(library.glossary());
         contents = StillRecords.of(played::data);
         history = played.received();
         SideHistory sides = played.sides();
         if (sides != null) {
-            window.layout()
-                    .showSides(sides, StillRecords.of(played::rightData), played.receivedOnRight());
+            RecordContents onRight = StillRecords.of(played::rightData);
+            window.layout().showSides(sides, onRight, played.receivedOnRight());
+            if (panels != null) {
+                panels.showSides(sides, onRight, played.receivedOnRight());
+            }
         }
         window.layout().open();
         if (format.isLecture()) {
@@ -78,27 +93,48 @@ final class StillWindow implements AutoCloseable {
     void follow(ViewDirective.Resolved directive) {
         window.layout().follow(directive);
         window.layout().view().showPicture(null, false);
+        if (panels != null) {
+            panels.follow(directive);
+        }
     }
 
     /// The state of a second cluster, for the next [#show].
     void showRight(Snapshot snapshot) {
         window.layout().showRight(snapshot);
+        if (panels != null) {
+            panels.showRight(RepeatableSnapshot.of(snapshot));
+        }
     }
 
     /// @param varies whether the stage differs from run to run
     void show(Snapshot snapshot, boolean varies) {
         this.varies = varies;
         hidePorts();
-        window.layout()
-                .setRecords(
-                        contents,
-                        (consumer, count, recordsMax) ->
-                                varies || readsOnePartition(consumer, snapshot)
-                                        ? history.newest(consumer, count, recordsMax)
-                                        : List.of());
+        ReceivedRecords received =
+                (consumer, count, recordsMax) ->
+                        varies || readsOnePartition(consumer, snapshot)
+                                ? history.newest(consumer, count, recordsMax)
+                                : List.of();
+        long nowMs = StillSnapshots.laterMs(snapshot);
+        // Only the lesson view hides the cluster of a diagnosis, and has the verdict of a
+        // challenge.
+        if (panels == null || layout().hidesCluster() || model().challenge().hasVerdict()) {
+            layout().shownProperty().set(true);
+            layout().setRecords(contents, received);
+            settle(() -> layout().show(snapshot, nowMs));
+        } else {
+            layout().explore();
+            panels.setRecords(contents, received);
+            Snapshot repeatable = RepeatableSnapshot.of(snapshot);
+            settle(() -> panels.show(repeatable, nowMs, varies));
+        }
+    }
+
+    /// Draws until the stage has all the records that it asks for.
+    private void settle(Runnable draw) {
         Drawing before = Drawing.EMPTY;
         for (int i = 0; i < StillRecords.DRAWINGS_MAX; i++) {
-            window.layout().show(snapshot, StillSnapshots.laterMs(snapshot));
+            draw.run();
             ScaledRoot.settle(window.scene());
             Drawing now = stage().drawing();
             if (now.equals(before) && !stage().isMoving()) {
@@ -108,9 +144,9 @@ final class StillWindow implements AutoCloseable {
         }
     }
 
-    /// The lesson's stage.
+    /// The stage that is shown.
     DrawingView stage() {
-        return window.layout().stage();
+        return panels == null || layout().isShown() ? layout().stage() : panels.stage();
     }
 
     Screenshot picture(String name) {
@@ -118,7 +154,20 @@ final class StillWindow implements AutoCloseable {
         // A scroll pane keeps a picture of its content, and only a window on a screen renews it.
         window.scene().getRoot().lookupAll(".viewport").forEach(each -> each.setCache(false));
         return new Screenshot(
-                name, Picture.pixels(window.scene().snapshot(null)), varies ? stageArea() : null);
+                name,
+                Picture.pixels(window.scene().snapshot(null)),
+                text(),
+                varies ? stageArea() : null);
+    }
+
+    private PictureText text() {
+        Lesson challenge = model().challenge().lessonProperty().get();
+        return new PictureText(
+                options,
+                challenge != null && layout().isShown()
+                        ? ShownWords.ofChallenge(model().challenge(), challenge)
+                        : ShownWords.ofStep(model()),
+                layout().hidesCluster() ? List.of() : List.of(stage().description()));
     }
 
     /// Records of several partitions arrive in any order.
@@ -134,7 +183,7 @@ final class StillWindow implements AutoCloseable {
 
     private Box stageArea() {
         // The parent scales the stage, and has whole pixels.
-        Parent stage = window.layout().stage().getParent();
+        Parent stage = stage().getParent();
         Bounds area = stage.localToScene(stage.getLayoutBounds());
         return new Box(area.getMinX(), area.getMinY(), area.getWidth(), area.getHeight());
     }

@@ -38,6 +38,7 @@ final class TextsTest {
                     "PreferencesFile",
                     "WindowPreferences",
                     "StudentWork",
+                    "PictureText",
                     "SvgPainter",
                     "SvgCells",
                     "WebPage",

@@ -1,0 +1,74 @@
+package dev.vitrine.ui.still;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// A picture as a text, which is the same on every system. Its file has three parts:
+///
+/// ```text
+/// Vitrine picture: --language en --layout lesson
+/// Now the leader of the partition dies.
+///
+/// Broker 2: killed.
+/// ```
+///
+/// @param options those of `play` that change the text
+/// @param words what the student reads beside the stage
+/// @param stage its description; empty while a diagnosis hides it
+public record PictureText(String options, List<String> words, List<String> stage) {
+    private static final String START = "Vitrine picture: ";
+
+    /// Drops empty lines, and the blanks at the end of a line, as editors do.
+    public PictureText {
+        words = tidy(words);
+        stage = tidy(stage);
+    }
+
+    static String optionsOf(String language, LessonScreenshots.Layout layout) {
+        return "--language %s --layout %s"
+                .formatted(language, layout.name().toLowerCase(Locale.ROOT));
+    }
+
+    private static List<String> tidy(List<String> texts) {
+        return texts.stream()
+                .flatMap(String::lines)
+                .map(String::stripTrailing)
+                .filter(line -> !line.isEmpty())
+                .toList();
+    }
+
+    /// Empty for a text of another kind.
+    public static Optional<PictureText> parse(String text) {
+        List<String> lines = text.strip().lines().toList();
+        if (lines.isEmpty() || !lines.getFirst().startsWith(START)) {
+            return Optional.empty();
+        }
+        int gap = (int) lines.stream().takeWhile(line -> !line.isBlank()).count();
+        return Optional.of(
+                new PictureText(
+                        lines.getFirst().substring(START.length()).strip(),
+                        lines.subList(1, gap),
+                        lines.subList(gap, lines.size())));
+    }
+
+    /// The words, and then the stage.
+    public List<String> lines() {
+        return Stream.concat(words.stream(), stage.stream()).toList();
+    }
+
+    /// The content of its file.
+    public String write() {
+        return START
+                + options
+                + "\n"
+                + joined(words)
+                + (stage.isEmpty() ? "" : "\n" + joined(stage));
+    }
+
+    private static String joined(List<String> lines) {
+        return lines.stream().map(line -> line + "\n").collect(Collectors.joining());
+    }
+}

@@ -1,0 +1,86 @@
+package dev.vitrine.ui.still;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.run.player.Audience;
+import dev.vitrine.ui.draw.HeadlessDrawing;
+import dev.vitrine.ui.slide.PlayedLesson;
+import dev.vitrine.ui.slide.StoredLesson.Source;
+import dev.vitrine.ui.still.LessonScreenshots.Layout;
+import dev.vitrine.ui.theme.Theme;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// The texts of the pictures of stored runs.
+@Tag("slow")
+final class LessonScreenshotsTest {
+    private static final LessonLibrary SHIPPED =
+            new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH);
+
+    private static Map<String, PictureText> texts(Source source, Layout layout)
+            throws InterruptedException {
+        HeadlessDrawing.start();
+        Map<String, PictureText> texts = new LinkedHashMap<>();
+        try (PlayedLesson played = source.open(SHIPPED);
+                StillLesson pictures =
+                        new LessonScreenshots(
+                                new Audience() {},
+                                played,
+                                SHIPPED,
+                                new LessonScreenshots.Format(
+                                        1_280, 720, Theme.LIGHT, false, layout),
+                                taken -> texts.put(taken.name(), taken.text()))) {
+            var _ = played.play(pictures);
+        }
+        return texts;
+    }
+
+    @Test
+    void diagnosisHidesItsStageUntilTheVerdictAlsoWithPanels() throws InterruptedException {
+        List<PictureText> texts =
+                List.copyOf(texts(Source.shipped("what-is-wrong"), Layout.EXPLORE).values());
+
+        assertThat(texts)
+                .filteredOn(text -> text.write().contains("\n1: "))
+                .first()
+                .satisfies(asked -> assertThat(asked.stage()).isEmpty());
+        assertThat(texts)
+                .filteredOn(text -> text.write().contains("The right answer: "))
+                .isNotEmpty()
+                .allSatisfy(solved -> assertThat(solved.stage()).isNotEmpty());
+    }
+
+    @Test
+    void challengeEndsWithItsSettingsAndResults() throws InterruptedException {
+        assertThat(texts(Source.shipped("challenge-lost-payments").unsolved(), Layout.EXPLORE))
+                .hasEntrySatisfying(
+                        "end",
+                        end ->
+                                assertThat(end.write())
+                                        .contains("\nTest failed\n", "acks: ", "\n✗ "));
+    }
+
+    @Test
+    void commandsHaveTheirOutput() throws InterruptedException {
+        assertThat(texts(Source.shipped("kafka-commands"), Layout.LESSON).values())
+                .anySatisfy(text ->
+                        assertThat(text.write()).contains("\n$ kafka-topics", "TopicId: …"));
+    }
+
+    @Test
+    void panelsShowBothClustersWithoutPortsAndFrames() throws InterruptedException {
+        assertThat(texts(Source.shipped("acks-side-by-side"), Layout.EXPLORE).values())
+                .isNotEmpty()
+                .allSatisfy(text ->
+                        assertThat(String.join("\n", text.stage()))
+                                .contains("acks=all", "acks=1")
+                                .doesNotContainPattern(":\\d{4}|FETCH #"));
+    }
+}
