@@ -1,5 +1,6 @@
 package dev.vitrine.picture.frames.description;
 
+import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.Range;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.frames.parts.StageButton;
@@ -36,11 +37,13 @@ final class DrawnWords {
     private static final double NEAR_PIXELS = 6;
 
     private final List<DrawnElement> elements;
+    private final Snapshot snapshot;
     private final Set<String> names;
     private final IdentityHashMap<DrawnElement, List<Shape.Label>> labels = new IdentityHashMap<>();
 
     /// @param names a line of a card that only repeats one of these is left out
-    DrawnWords(Drawing drawing, Set<String> names) {
+    DrawnWords(Drawing drawing, Snapshot snapshot, Set<String> names) {
+        this.snapshot = snapshot;
         this.names = names;
         this.elements =
                 drawing.elements().stream()
@@ -135,9 +138,13 @@ final class DrawnWords {
         return all;
     }
 
-    private static List<Subject> about(DrawnElement card) {
-        if (card.role() == Role.MEMBER) {
-            return List.of(new Subject.OfClient(card.text()));
+    private List<Subject> about(DrawnElement card) {
+        if (card.subject() instanceof Subject.OfMember(String group, String id)) {
+            return Stream.ofNullable(snapshot.group(group))
+                    .flatMap(each -> each.members().stream())
+                    .filter(each -> each.memberId().equals(id))
+                    .<Subject>map(each -> new Subject.OfClient(each.clientId()))
+                    .toList();
         }
         if (card.value() instanceof SignMeaning meaning) {
             // The card of a program also stands for its group.
@@ -170,7 +177,13 @@ final class DrawnWords {
                         .sorted(Comparator.comparingDouble(each -> each.box().centreY()))
                         .toList()) {
             double y = label.box().centreY();
-            boolean isName = lines.size() <= 1 && isCard(element) && names.contains(label.text());
+            boolean isName =
+                    lines.size() <= 1
+                            && isCard(element)
+                            && (names.contains(label.text())
+                                    || (element.role() == Role.SIGN
+                                            && element.text().equals(label.text())
+                                            && labels.getOrDefault(element, List.of()).size() > 1));
             boolean isNew = lines.isEmpty() || y - lines.lastKey() > NEAR_PIXELS;
             List<Shape.Label> line =
                     lines.computeIfAbsent(isNew ? y : lines.lastKey(), _ -> new ArrayList<>());

@@ -63,7 +63,7 @@ public final class StageDescription {
         this.logs = logs;
         this.scene = logs.scene();
         this.names = new ThingNames(scene);
-        DrawnWords words = new DrawnWords(drawing, names.headings());
+        DrawnWords words = new DrawnWords(drawing, scene.snapshot(), names.headings());
         this.drawn = words.things();
         this.cells = words.cells();
         words.clauses().stream()

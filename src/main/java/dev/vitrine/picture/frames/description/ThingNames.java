@@ -2,10 +2,12 @@ package dev.vitrine.picture.frames.description;
 
 import static dev.vitrine.support.text.Texts.say;
 
+import dev.vitrine.lesson.Sign;
 import dev.vitrine.model.projection.snapshot.Snapshot.TopicView;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.scene.StageScene;
 
+import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -53,6 +55,12 @@ record ThingNames(StageScene scene) {
                         ? scene.nameOf(group) + ": "
                         : "";
         String text = clause.text().substring(clause.text().startsWith(name) ? name.length() : 0);
+        if (clause.sign() == Sign.ANSWER
+                && clause.thing() instanceof Subject.OfReplica
+                && clause.about().getLast() instanceof Subject.OfClient) {
+            // It stands for the answers of several leaders, which come in any order.
+            return complete(new Clause(List.of(clause.about().getLast()), Sign.ANSWER, text, null));
+        }
         return clause.withText(
                 switch (clause.sign()) {
                     case ANSWER -> withOtherEnd(say("answer: %s", text), clause);
