@@ -114,6 +114,12 @@ final class TextsAreNotReadBackTest {
                     Map.entry("picture.frames.topics.Sheet", "words, to break lines"),
                     Map.entry("picture.frames.topics.TopicKind", "the name of a topic"),
                     Map.entry("picture.frames.topics.ClientIds", "a client id"),
+                    Map.entry("picture.frames.description.DrawnWords", "words, to say them once"),
+                    Map.entry(
+                            "picture.frames.description.StageDescription",
+                            "words, to say them once"),
+                    Map.entry("picture.frames.description.ThingNames", "a name, to say it once"),
+                    Map.entry("picture.frames.description.Sentences", "blanks and punctuation"),
                     Map.entry("picture.shapes.Palette", "a style sheet"),
                     Map.entry("picture.scene.RetryTopics", "the name of a topic"),
                     Map.entry("picture.motion.MovingShapes", "the numbers in a label, to move it"),

@@ -174,4 +174,19 @@ final class LessonDescriptionsTest {
                         "took over",
                         "Group kitchen in orders-0: committed 6");
     }
+
+    @Test
+    void namesACutAndKeepsTruncatedRecordsApart() throws InterruptedException {
+        Map<String, String> texts =
+                moments("cut-off-leader", "en", LAPTOP, window -> window.stage().description());
+
+        assertThat(texts.get("1.3"))
+                .contains("Broker 3: running; cut off")
+                .doesNotContainPattern("on broker 3: .*copies from");
+        assertThat(texts.get("1.5"))
+                .contains(
+                        "former records, deleted",
+                        "the same records as above (at offsets 0 to 3); formerly 2 ")
+                .doesNotContain("cut off");
+    }
 }

@@ -47,7 +47,7 @@ record Clause(List<Subject> about, @Nullable Sign sign, String text, @Nullable R
         return new Clause(about, sign, other, offsets);
     }
 
-    /// Each text once, with all its offsets: `read twice (offsets 0 to 3, 7)`.
+    /// Each text once, with all its offsets: `read twice (at offsets 0 to 3, 7)`.
     static List<String> merged(List<Clause> clauses) {
         Map<String, List<Clause>> byText = new LinkedHashMap<>();
         clauses.forEach(
@@ -75,7 +75,13 @@ record Clause(List<Subject> about, @Nullable Sign sign, String text, @Nullable R
         boolean isSaid =
                 NAME_THEIR_OFFSET.contains(first.sign)
                         && first.text.chars().anyMatch(Character::isDigit);
-        return runs.isEmpty() || isSaid ? first.text : first.text + " (" + named(runs) + ")";
+        if (runs.isEmpty() || isSaid) {
+            return first.text;
+        }
+        Stream<List<Range>> places =
+                STAY_APART.contains(first.sign) ? runs.stream().map(List::of) : Stream.of(runs);
+        return places.map(each -> say("%s (at %s)", first.text, named(each)))
+                .collect(Collectors.joining("; "));
     }
 
     /// `offset 3`, `offsets 0 to 2, 5`

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -61,7 +62,7 @@ record LogWords(LogRow row, List<Cell> cells) {
 
     /// The signs of the log, and the states of cells that no sign tells.
     List<Clause> withStates(List<Clause> signs) {
-        boolean isStopped = signs.stream().anyMatch(each -> each.sign() == Sign.BARRIER);
+
         List<Range> told =
                 signs.stream()
                         .filter(each -> TELL_STATE.contains(each.sign()))
@@ -72,18 +73,22 @@ record LogWords(LogRow row, List<Cell> cells) {
                         .filter(each ->
                                 each.state() != RecordState.COMMITTED
                                         && !Range.contains(told, each.offset()))
-                        .map(each ->
-                                new Clause(
-                                        List.of(),
-                                        null,
-                                        each.state().text(),
-                                        new Range(each.offset(), each.offset() + 1)));
+                        .map(each -> at(each, each.state().text()));
         return Stream.concat(
-                        signs.stream()
-                                .filter(each -> !isStopped || each.sign() != Sign.COPY_LINE)
-                                .map(this::withoutEmptyPlaces),
+                        signs.stream().map(this::withoutEmptyPlaces).map(this::withFormerRecords),
                         states)
                 .toList();
+    }
+
+    /// Other records may have the offsets of truncated ones by now.
+    private Clause withFormerRecords(Clause clause) {
+        Range at = clause.offsets();
+        boolean isOfFormer =
+                at != null
+                        && (clause.sign() == Sign.DELETED || clause.sign() == Sign.UNACKNOWLEDGED)
+                        && row.truncations().stream()
+                                .anyMatch(cut -> cut.ghost().range().overlaps(at));
+        return isOfFormer ? clause.withText(say("former records, %s", clause.text())) : clause;
     }
 
     /// The box of the active segment reaches beyond the last record.
@@ -103,28 +108,35 @@ record LogWords(LogRow row, List<Cell> cells) {
         return !cells.isEmpty() && cells.getFirst().offset() > row.log().logStartOffset();
     }
 
-    /// `3 key Ann, “pizza”` for each record whose content is known.
-    List<String> records() {
+    /// The cells whose record is known.
+    List<Cell> known() {
         return cells.stream()
-                .filter(cell -> cell.state() != RecordState.DELETED)
-                .flatMap(cell ->
-                        Stream.ofNullable(cell.record())
-                                .map(record ->
-                                        cell.offset()
-                                                + " "
-                                                + content(record, cell.isTombstone())
-                                                + (cell.ghost() == null
-                                                        ? ""
-                                                        : " (" + cell.state().text() + ")")))
+                .filter(cell -> cell.state() != RecordState.DELETED && cell.record() != null)
                 .toList();
     }
 
-    private static String content(RecordRow record, boolean isTombstone) {
+    /// `3 key Ann, “pizza”`, for one of the [#known] cells.
+    String words(Cell cell) {
+        String words =
+                cell.offset()
+                        + " "
+                        + content(Objects.requireNonNull(cell.record()), cell.isTombstone());
+        return cell.ghost() == null ? words : say("formerly %s", words);
+    }
+
+    static Clause at(Cell cell, String text) {
+        return new Clause(List.of(), null, text, new Range(cell.offset(), cell.offset() + 1));
+    }
+
+    private String content(RecordRow record, boolean isTombstone) {
         if (record.control() != null) {
             return say("marker");
         }
         boolean hasKey = RecordText.hasKey(record);
-        String value = hasKey ? RecordText.belowKey(record) : RecordText.withoutFilling(record);
+        String value =
+                isTombstone && row.isCompacted()
+                        ? say("no value (a tombstone)")
+                        : hasKey ? RecordText.belowKey(record) : RecordText.withoutFilling(record);
         String quoted =
                 value.isEmpty() || isTombstone ? value : say("“%s”", RecordText.brief(value));
         return hasKey

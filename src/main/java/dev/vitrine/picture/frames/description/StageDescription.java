@@ -13,6 +13,7 @@ import dev.vitrine.model.projection.snapshot.Snapshot.Range;
 import dev.vitrine.model.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.frames.parts.StageLogs;
+import dev.vitrine.picture.logs.Cell;
 import dev.vitrine.picture.scene.Membership;
 import dev.vitrine.picture.scene.NamedRows;
 import dev.vitrine.picture.scene.RecordContents;
@@ -215,7 +216,17 @@ public final class StageDescription {
     private void node(NodeView node) {
         Subject thing = new Subject.OfNode(node.id());
         if (isDrawn(thing)) {
-            sentences.add(names.of(thing), clauses(thing, NodeStateText.of(node.state())));
+            sentences.add(
+                    names.of(thing),
+                    clauses(
+                            thing,
+                            NodeStateText.of(node.state()),
+                            node.isUp() && scene.snapshot().isCutOff(node.id())
+                                    ? say("cut off")
+                                    : "",
+                            node.brokerPort() > 0 && scene.options().explains(Term.PORT)
+                                    ? say("port %s", node.brokerPort())
+                                    : ""));
         }
     }
 
@@ -261,17 +272,30 @@ public final class StageDescription {
     /// @param listed the records that another log of the partition has listed
     private void log(String place, Subject replica, LogWords log, Set<String> listed) {
         open.put(replica, log.withStates(take(replica)));
-        sentences.add(place, clauses(replica, log.offsets()));
-        String heading =
-                !listed.isEmpty()
-                        ? say("More records of %s", place)
-                        : log.hasOlder()
-                                ? say("Records of %s (older ones are not described)", place)
-                                : say("Records of %s", place);
+        Map<Boolean, List<Cell>> isListed =
+                log.known().stream()
+                        .collect(
+                                Collectors.partitioningBy(
+                                        cell -> listed.contains(log.words(cell))));
         List<String> records =
-                log.records().stream().filter(each -> !listed.contains(each)).toList();
+                isListed.getOrDefault(false, List.of()).stream().map(log::words).toList();
         listed.addAll(records);
-        sentences.add(heading, records);
+        String same = say("the same records as above");
+        List<Clause> equal =
+                isListed.getOrDefault(true, List.of()).stream()
+                        .filter(cell -> cell.ghost() == null)
+                        .map(cell -> LogWords.at(cell, same))
+                        .toList();
+        sentences.add(
+                place,
+                clauses(replica, log.offsets(), records.isEmpty() && !equal.isEmpty() ? same : ""));
+        if (!records.isEmpty()) {
+            sentences.add(
+                    log.hasOlder()
+                            ? say("Records of %s (older ones are not described)", place)
+                            : say("Records of %s", place),
+                    Stream.concat(Clause.merged(equal).stream(), records.stream()).toList());
+        }
     }
 
     private void group(GroupView group) {

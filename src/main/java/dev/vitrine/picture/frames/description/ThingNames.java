@@ -9,14 +9,11 @@ import dev.vitrine.picture.scene.StageScene;
 
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// How a description calls things, and the words for what a sign shows by its place or its shape.
 record ThingNames(StageScene scene) {
-    /// The badge in the heading of a broker.
-    private static final Pattern PORT = Pattern.compile(":\\d+");
 
     String of(Subject thing) {
         return switch (thing) {
@@ -38,6 +35,7 @@ record ThingNames(StageScene scene) {
     Set<String> headings() {
         return Stream.of(
                         scene.nodes().stream().map(each -> of(new Subject.OfNode(each.id()))),
+                        scene.brokers().stream().map(each -> ":" + each.brokerPort()),
                         scene.topics().stream().map(TopicView::name),
                         scene.partitions().stream().map(each -> each.id().toString()),
                         scene.snapshot().clients().stream().map(each -> scene.nameOf(each.name())),
@@ -64,18 +62,24 @@ record ThingNames(StageScene scene) {
         return clause.withText(
                 switch (clause.sign()) {
                     case ANSWER -> withOtherEnd(say("answer: %s", text), clause);
-                    case BARRIER, BOOTSTRAP_SERVER, KEPT, METADATA, SENT_AGAIN, THROTTLED ->
+                    case BARRIER ->
+                            clause.about().size() < 2
+                                    ? text
+                                    : say(
+                                            "on the connection to %s: %s",
+                                            of(clause.about().get(1)), text);
+                    case BOOTSTRAP_SERVER, KEPT, METADATA, SENT_AGAIN, THROTTLED ->
                             withOtherEnd(text, clause);
                     case CHANGELOG, REPARTITION_TOPIC -> say("writes to %s", text);
 
                     case ACL -> "ACL: " + text;
                     case TIMES -> say("timestamp %s", text);
                     case VALUE -> say("value %s", text);
-                    case COPY_LINE -> text.isEmpty() ? say("copies") : text;
+                    // A line on which nothing is copied has no text.
+                    case COPY_LINE -> text.isEmpty() ? "" : say("copies from the leader");
                     case NOBODY_READS -> text.isEmpty() ? say("nobody reads") : text;
-                    case PIN -> withOtherEnd(say("note “%s”", text), clause);
-                    case null, default ->
-                            PORT.matcher(text).matches() ? say("port %s", text.substring(1)) : text;
+                    case PIN -> withOtherEnd(say("note: %s", text), clause);
+                    case null, default -> text;
                 });
     }
 
