@@ -3,5 +3,6 @@
 /// cards.
 ///
 /// `geometry`, `cards` and `wires` belong to the cards, and `grid` and `topics` to the other two.
-/// All use `parts` and `clients`. The `charts` take the whole stage.
+/// All use `parts` and `clients`. The `charts` take the whole stage. `description` turns each of
+/// them into sentences.
 package dev.vitrine.picture.frames;

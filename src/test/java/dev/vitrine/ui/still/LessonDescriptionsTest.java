@@ -186,7 +186,7 @@ final class LessonDescriptionsTest {
         assertThat(texts.get("1.5"))
                 .contains(
                         "former records, deleted",
-                        "the same records as above (at offsets 0 to 3); formerly 2 ")
+                        "contents as listed above (at offsets 0 to 3); formerly 2 ")
                 .doesNotContain("cut off");
     }
 }

@@ -100,12 +100,17 @@ public final class StageDescription {
     }
 
     private String write(String summary) {
+        // A picture by topics also has those that the step does not need.
+        boolean hasAllTopics =
+                scene.leftOut().topics().stream()
+                        .map(Subject.OfTopic::new)
+                        .anyMatch(drawn::contains);
         sentences.add(
                 Sentences.joined(
                         clauses(
                                 new Subject.OfCluster(),
                                 summary,
-                                scene.leftOut().words(scene.snapshot())),
+                                hasAllTopics ? "" : scene.leftOut().words(scene.snapshot())),
                         "; "));
         StageClient.left(scene).forEach(this::client);
         scene.nodes().forEach(this::node);
@@ -134,8 +139,7 @@ public final class StageDescription {
         drawn.stream()
                 .filter(thing ->
                         thing instanceof Subject.OfClient(String name)
-                                && scene.clients().stream()
-                                        .noneMatch(each -> each.name().equals(name))
+                                && scene.snapshot().client(name) == null
                                 && consumers.values().stream()
                                         .flatMap(List::stream)
                                         .noneMatch(each -> each.name().equals(name)))
@@ -280,7 +284,7 @@ public final class StageDescription {
         List<String> records =
                 isListed.getOrDefault(false, List.of()).stream().map(log::words).toList();
         listed.addAll(records);
-        String same = say("the same records as above");
+        String same = say("contents as listed above");
         List<Clause> equal =
                 isListed.getOrDefault(true, List.of()).stream()
                         .filter(cell -> cell.ghost() == null)
