@@ -189,4 +189,17 @@ final class LessonDescriptionsTest {
                         "contents as listed above (at offsets 0 to 3); formerly 2 ")
                 .doesNotContain("cut off");
     }
+
+    @Test
+    void hasEachTopicOfAPictureByTopics() throws InterruptedException {
+        assertThat(
+                        moments(
+                                        "try-again-later",
+                                        "en",
+                                        LAPTOP,
+                                        window -> window.stage().description())
+                                .get("2.1-before"))
+                .contains("served-0: offsets 0 to 2")
+                .doesNotContain("not shown", "not here yet");
+    }
 }

@@ -54,6 +54,7 @@ public final class StageDescription {
     private final StageLogs logs;
     private final ThingNames names;
     private final Set<Subject> drawn;
+    private final List<PartitionView> partitions;
     private final Map<Subject, Range> cells;
     private final Sentences sentences = new Sentences();
 
@@ -67,6 +68,14 @@ public final class StageDescription {
         DrawnWords words = new DrawnWords(drawing, scene.snapshot(), names.headings());
         this.drawn = words.things();
         this.cells = words.cells();
+        // A picture by topics also has those that the step does not need.
+        Stream<PartitionView> more =
+                scene.snapshot().topics().stream()
+                        .filter(topic ->
+                                !scene.isShown(topic.name())
+                                        && drawn.contains(new Subject.OfTopic(topic.name())))
+                        .flatMap(topic -> topic.partitions().stream());
+        this.partitions = Stream.concat(scene.partitions().stream(), more).toList();
         words.clauses().stream()
                 .map(names::complete)
                 .filter(each -> each.text().codePoints().anyMatch(Character::isLetterOrDigit))
@@ -100,11 +109,7 @@ public final class StageDescription {
     }
 
     private String write(String summary) {
-        // A picture by topics also has those that the step does not need.
-        boolean hasAllTopics =
-                scene.leftOut().topics().stream()
-                        .map(Subject.OfTopic::new)
-                        .anyMatch(drawn::contains);
+        boolean hasAllTopics = partitions.size() > scene.partitions().size();
         sentences.add(
                 Sentences.joined(
                         clauses(
@@ -114,7 +119,7 @@ public final class StageDescription {
                         "; "));
         StageClient.left(scene).forEach(this::client);
         scene.nodes().forEach(this::node);
-        List<PartitionView> partitions = scene.partitions();
+
         partitions.stream().limit(PARTITIONS_MAX).forEach(this::partition);
         if (partitions.size() > PARTITIONS_MAX) {
             sentences.add(
@@ -328,7 +333,7 @@ public final class StageDescription {
                 scene.options().explains(Term.CONSUMER_GROUP)
                         ? names.of(thing)
                         : scene.nameOf(group.name());
-        for (PartitionView partition : scene.partitions().stream().limit(PARTITIONS_MAX).toList()) {
+        for (PartitionView partition : partitions.stream().limit(PARTITIONS_MAX).toList()) {
             List<Clause> here =
                     all.stream()
                             .filter(each -> each.partitions().contains(partition.id()))

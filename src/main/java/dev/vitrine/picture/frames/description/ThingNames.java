@@ -36,7 +36,7 @@ record ThingNames(StageScene scene) {
         return Stream.of(
                         scene.nodes().stream().map(each -> of(new Subject.OfNode(each.id()))),
                         scene.brokers().stream().map(each -> ":" + each.brokerPort()),
-                        scene.topics().stream().map(TopicView::name),
+                        scene.snapshot().topics().stream().map(TopicView::name),
                         scene.partitions().stream().map(each -> each.id().toString()),
                         scene.snapshot().clients().stream().map(each -> scene.nameOf(each.name())),
                         scene.groups().stream()
