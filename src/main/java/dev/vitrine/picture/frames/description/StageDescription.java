@@ -224,19 +224,21 @@ public final class StageDescription {
 
     private void node(NodeView node) {
         Subject thing = new Subject.OfNode(node.id());
-        if (isDrawn(thing)) {
-            sentences.add(
-                    names.of(thing),
-                    clauses(
-                            thing,
-                            NodeStateText.of(node.state()),
-                            node.isUp() && scene.snapshot().isCutOff(node.id())
-                                    ? say("cut off")
-                                    : "",
-                            node.brokerPort() > 0 && scene.options().explains(Term.PORT)
-                                    ? say("port %s", node.brokerPort())
-                                    : ""));
+        if (!isDrawn(thing)) {
+            return;
         }
+        List<String> said =
+                new ArrayList<>(
+                        clauses(
+                                thing,
+                                NodeStateText.of(node.state()),
+                                node.isUp() && scene.snapshot().isCutOff(node.id())
+                                        ? say("cut off")
+                                        : ""));
+        if (node.brokerPort() > 0 && scene.options().explains(Term.PORT)) {
+            said.add(say("port %s", node.brokerPort()));
+        }
+        sentences.add(names.of(thing), said.stream().distinct().toList());
     }
 
     private void partition(PartitionView partition) {
