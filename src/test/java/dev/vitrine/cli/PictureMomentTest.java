@@ -48,8 +48,8 @@ final class PictureMomentTest {
         assertThat(export("")).as(err.toString()).isZero();
 
         assertThat(Browser.unpacked(folder.resolve("page.html")))
-                .contains("log end 0")
-                .doesNotContain("log end 3", "3 stored");
+                .contains("orders-0 on broker 1: no records")
+                .doesNotContain("offsets 0 to 2", "3 stored");
     }
 
     @Test
