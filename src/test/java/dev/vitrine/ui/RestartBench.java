@@ -20,6 +20,8 @@ import java.util.concurrent.TimeUnit;
 /// the lessons to measure: `first-record quorum`.
 final class RestartBench {
     private static final int ROUNDS = 5;
+    private static final List<String> LESSONS =
+            List.of("first-record", "four-cooks", "kill-the-leader", "quorum");
 
     /// What somebody who sits in front of it may expect.
     private static final Duration GOAL = Duration.ofSeconds(3);
@@ -35,9 +37,8 @@ final class RestartBench {
         try (OpenWindow open = OpenWindow.ofThreeBrokers()) {
             for (Path file : library.files()) {
                 Lesson lesson = LessonReader.read(file);
-                if (!lesson.isPuzzle()
-                        && (args.length == 0 || List.of(args).contains(lesson.id()))) {
-                    measure(open, lesson);
+                if ((args.length == 0 ? LESSONS : List.of(args)).contains(lesson.id())) {
+                    measure(open, file, lesson);
                 }
             }
         }
@@ -45,32 +46,33 @@ final class RestartBench {
         System.exit(0);
     }
 
-    private static void measure(OpenWindow open, Lesson lesson) throws InterruptedException {
-        String first = lesson.chapters().getFirst().steps().getFirst().narration();
+    private static void measure(OpenWindow open, Path file, Lesson lesson)
+            throws InterruptedException {
+
         BlockingQueue<Long> told = new ArrayBlockingQueue<>(ROUNDS + 1);
         var watch =
                 Fx.on(() ->
                         open.window()
                                 .lesson()
                                 .narrationProperty()
-                                .subscribe(narration -> {
-                                    if (narration.equals(first)) {
+                                .subscribe((before, narration) -> {
+                                    if (before.isEmpty() && !narration.isEmpty()) {
                                         told.add(System.nanoTime());
                                     }
                                 }));
-        open.startLesson(lesson.id());
+        Platform.runLater(() -> open.window().lessons().start(file, 1));
         next(told);
         List<Long> took = new ArrayList<>();
         for (int i = 0; i < ROUNDS; i++) {
             long pressed = System.nanoTime();
-            open.click("#restart-lesson");
+            Platform.runLater(() -> open.window().lessons().goTo(1, 1));
             took.add(next(told) - pressed);
         }
         Fx.on(() -> {
             watch.unsubscribe();
             return true;
         });
-        open.click("#leave-lesson");
+
         took.sort(null);
         System.out.printf(
                 Locale.ROOT,
