@@ -104,14 +104,11 @@ class ConformancePageTest {
                 | `noisy-neighbour` | 1 | 7 |
                 | `numbered-batches` | 8 | 3 |
                 | `epochs`, `fenced-producer`, `lag-grows`, `lost-answer`, `nearest-replica`, `racks` | 43 | 6 |
-                | `min-insync` | 9 of 10 | 0 |
-                | the other 44 | 414 | 0 |
+                | the other 45 | 424 | 0 |
 
                 - A fact is not checked if it needs what the observer cannot see, such as a throttle or a revocation.
                 - Values come from polls. So `now` may be three seconds late, a wait gets 20 seconds more, and
                   `always` and `never` see only the polled states. Answers to SyncGroup wait for a poll.
-                - The fact of `min-insync` that failed says that the log never grows while the ISR is too small. The
-                  observer reads the two at different moments, so it can see a new log end with an old ISR.
                 - Sessions, elections and lagging replicas get longer timeouts, because several JVMs share the cores.
                 - In a lesson that cuts the network, the connections to the controllers pass the relays, too.
                 - Questions, challenges, puzzles and exercises are left out. So are `two-teams` and `share-group`, which need

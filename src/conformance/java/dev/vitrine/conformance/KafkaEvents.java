@@ -24,6 +24,7 @@ import org.apache.kafka.common.requests.DescribeTopicPartitionsResponse;
 import org.apache.kafka.common.requests.ListPartitionReassignmentsRequest;
 import org.apache.kafka.common.requests.ListPartitionReassignmentsResponse;
 
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -81,6 +82,9 @@ final class KafkaEvents implements AutoCloseable {
                 events.accept(each);
             }
         }
+        // A leader may need a new ISR to accept records. So the files are read before the ISR, and
+        // published after it.
+        files.values().forEach(each -> each.read(atMs));
         if (look.topics() != null && !look.topics().isEmpty()) {
             look.cluster().brokers().stream()
                     .filter(each -> each.answers() && each.listed())
@@ -90,7 +94,7 @@ final class KafkaEvents implements AutoCloseable {
         if (look.topics() == null) {
             changesWithoutBrokers();
         }
-        files.values().forEach(each -> each.publish(atMs, events));
+        files.values().forEach(each -> each.publish(events));
         look.logs()
                 .forEach((replica, log) -> {
                     if (files.containsKey(replica)
@@ -293,9 +297,13 @@ final class KafkaEvents implements AutoCloseable {
         if (isNew(id, List.of(topicId, now, move))) {
             // A follower has copied its records before it joins the ISR.
             now.isrNodes().stream()
+                    .filter(node -> node != now.leaderId())
                     .map(node -> files.get(new Look.Replica(id, node)))
                     .filter(Objects::nonNull)
-                    .forEach(each -> each.publish(atMs, events));
+                    .forEach(each -> {
+                        each.read(atMs);
+                        each.publish(events);
+                    });
             events.accept(
                     new Event.PartitionChanged(
                             Event.OUTSIDE,
@@ -313,14 +321,15 @@ final class KafkaEvents implements AutoCloseable {
                             sequence));
         }
         now.replicaNodes()
-                .forEach(node ->
-                        files.computeIfAbsent(
-                                new Look.Replica(id, node),
-                                replica ->
-                                        new SegmentFiles(
-                                                replica,
-                                                KafkaProcess.dataOf(cluster.relays.get(node).config)
-                                                        .resolve(id.toString()))));
+                .forEach(
+                        node -> files.computeIfAbsent(new Look.Replica(id, node), this::firstRead));
+    }
+
+    private SegmentFiles firstRead(Look.Replica replica) {
+        Path data = KafkaProcess.dataOf(cluster.relays.get(replica.node()).config);
+        SegmentFiles segments = new SegmentFiles(replica, data.resolve(replica.id().toString()));
+        segments.read(atMs);
+        return segments;
     }
 
     @Override

@@ -19,11 +19,14 @@ final class KafkaNodes implements NodeFactory, AutoCloseable {
     private final Map<String, RelayedCluster> clusters = new ConcurrentHashMap<>();
     private final Path logs;
     private final boolean relaysControllers;
+    private final long pauseMs;
 
     /// @param logs gets the output of the processes
     /// @param relaysControllers whether faults also hit the connections to controllers, as a cut
     ///   must
-    KafkaNodes(Path logs, boolean relaysControllers) {
+    /// @param pauseMs between two polls of the observer
+    KafkaNodes(Path logs, boolean relaysControllers, long pauseMs) {
+        this.pauseMs = pauseMs;
         this.relaysControllers = relaysControllers;
         this.logs = logs;
     }
@@ -32,7 +35,8 @@ final class KafkaNodes implements NodeFactory, AutoCloseable {
     public Node create(NodeConfig config, Environment env, Consumer<Event> events) {
         RelayedCluster cluster =
                 clusters.computeIfAbsent(
-                        config.clusterId(), _ -> new RelayedCluster(events, relaysControllers));
+                        config.clusterId(),
+                        _ -> new RelayedCluster(events, relaysControllers, pauseMs));
         try {
             return cluster.add(
                     new Relay(

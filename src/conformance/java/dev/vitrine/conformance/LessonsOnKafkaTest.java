@@ -34,6 +34,11 @@ import java.util.stream.Stream;
 final class LessonsOnKafkaTest {
     private static final LessonLibrary LIBRARY = LessonLibrary.shipped(LessonLibrary.ENGLISH);
 
+    private static final long POLL_PAUSE_MS = 100;
+
+    /// Much longer than a producer waits between two attempts.
+    private static final long LONG_POLL_PAUSE_MS = 4_000;
+
     /// They need logins, or the state of a share group.
     private static final Set<String> LEFT_OUT = Set.of("two-teams", "share-group");
 
@@ -74,7 +79,7 @@ final class LessonsOnKafkaTest {
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void itsFactsHold(String id) throws IOException, InterruptedException {
         Lesson lesson = read(id);
-        Outcome outcome = play(lesson, id);
+        Outcome outcome = play(lesson, id, POLL_PAUSE_MS);
         List<FactResult> checked =
                 outcome.facts().stream()
                         .filter(each -> ObservedLesson.isChecked(each.fact(), lesson))
@@ -126,15 +131,24 @@ final class LessonsOnKafkaTest {
                                         part instanceof ConsumerPlan plan
                                                 ? plan.with("isolation.level", "read_uncommitted")
                                                 : part);
-        assertThat(play(changed, "changed").wrong())
+        assertThat(play(changed, "changed", POLL_PAUSE_MS).wrong())
                 .anyMatch(each -> each.reached() && each.found().contains("consumed"));
+    }
+
+    /// A follower joins the ISR, and only then does the leader accept records. One poll sees both.
+    @Test
+    void changesWithinOnePollKeepTheirOrder() throws IOException, InterruptedException {
+        Outcome outcome = play(read("min-insync"), "slow-polls", LONG_POLL_PAUSE_MS);
+
+        assertThat(outcome.broken()).isEmpty();
+        assertThat(outcome.wrong()).map(FactResult::found).isEmpty();
     }
 
     private static Path folder(String name) throws IOException {
         return Files.createDirectories(Path.of("target", "conformance", "lessons", name));
     }
 
-    private static Outcome play(Lesson lesson, String name)
+    private static Outcome play(Lesson lesson, String name, long pauseMs)
             throws IOException, InterruptedException {
         KafkaProcess.prepare();
         Lesson observed =
@@ -146,7 +160,7 @@ final class LessonsOnKafkaTest {
                                                 ? withTimeouts(topology)
                                                 : part);
         EventHub hub = new EventHub();
-        try (KafkaNodes nodes = new KafkaNodes(folder(name), ObservedLesson.cuts(lesson));
+        try (KafkaNodes nodes = new KafkaNodes(folder(name), ObservedLesson.cuts(lesson), pauseMs);
                 Player player =
                         Player.open(
                                 observed,

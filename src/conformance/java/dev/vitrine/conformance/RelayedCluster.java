@@ -34,7 +34,7 @@ import java.util.stream.Collectors;
 final class RelayedCluster implements AutoCloseable {
     private static final Pattern BROKER =
             Pattern.compile("(?:broker-|raft-client-)?(\\d+)(?:-.*)?");
-    private static final long PAUSE_MS = 100;
+    private static final long RETRY_MS = 300;
 
     /// @param direct for the observer, whom no fault affects
     /// @param detour where the other brokers connect
@@ -58,9 +58,9 @@ final class RelayedCluster implements AutoCloseable {
     private final Thread thread;
     private final boolean relaysControllers;
 
-    RelayedCluster(Consumer<Event> events, boolean relaysControllers) {
+    RelayedCluster(Consumer<Event> events, boolean relaysControllers, long pauseMs) {
         this.relaysControllers = relaysControllers;
-        thread = Thread.ofPlatform().daemon().start(() -> observe(events));
+        thread = Thread.ofPlatform().daemon().start(() -> observe(events, pauseMs));
     }
 
     Relay add(Relay relay) {
@@ -121,7 +121,7 @@ final class RelayedCluster implements AutoCloseable {
         }
     }
 
-    private void observe(Consumer<Event> events) {
+    private void observe(Consumer<Event> events, long pauseMs) {
         while (!Thread.currentThread().isInterrupted()) {
             Target target =
                     new Target(
@@ -138,11 +138,11 @@ final class RelayedCluster implements AutoCloseable {
                 while (!Thread.currentThread().isInterrupted()) {
                     seen.publish(observer.poll(nowMs));
                     polls.arrive();
-                    observer.idle(PAUSE_MS);
+                    observer.idle(pauseMs);
                 }
             } catch (WatchException _) {
                 // The brokers are still starting.
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(3 * PAUSE_MS));
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(RETRY_MS));
             }
         }
     }

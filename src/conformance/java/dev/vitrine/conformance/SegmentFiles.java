@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,7 @@ final class SegmentFiles {
     /// By producer id, where its open transaction begins.
     private final Map<Long, Long> open = new HashMap<>();
 
+    private final List<Event> unpublished = new ArrayList<>();
     private boolean isOpened;
     private long end;
 
@@ -42,7 +44,13 @@ final class SegmentFiles {
         this.folder = folder;
     }
 
-    void publish(long atMs, Consumer<Event> events) {
+    /// Passes on the changes that [#read] has found.
+    void publish(Consumer<Event> events) {
+        unpublished.forEach(events);
+        unpublished.clear();
+    }
+
+    void read(long atMs) {
         NavigableMap<Long, MutableRecordBatch> now = new TreeMap<>();
         long reached = 0;
         try (Stream<Path> files = Files.list(folder)) {
@@ -64,7 +72,7 @@ final class SegmentFiles {
             isOpened = true;
             end = 0;
             known.clear();
-            events.accept(
+            unpublished.add(
                     new Event.ReplicaOpened(
                             node, atMs, topic, partition, 0, 0, 0, List.of(), List.of()));
         }
@@ -75,14 +83,14 @@ final class SegmentFiles {
                         .findFirst()
                         .orElse(Math.max(reached, now.isEmpty() ? 0 : now.lastKey() + 1));
         if (same < end) {
-            events.accept(new Event.LogTruncated(node, atMs, topic, partition, same, end));
+            unpublished.add(new Event.LogTruncated(node, atMs, topic, partition, same, end));
             known.tailMap(same).clear();
             end = same;
         }
         for (MutableRecordBatch batch : now.tailMap(end).values()) {
             known.put(batch.lastOffset(), batch);
             end = batch.nextOffset();
-            events.accept(
+            unpublished.add(
                     new Event.RecordsAppended(
                             node,
                             atMs,
@@ -94,7 +102,7 @@ final class SegmentFiles {
                             1,
                             batch.sizeInBytes()));
             if (batch.isTransactional()) {
-                events.accept(
+                unpublished.add(
                         new Event.LogTransactionChanged(
                                 node, atMs, topic, partition, transaction(batch)));
             }
