@@ -112,6 +112,12 @@
       <artifactId>re2j</artifactId>
       <version>1.8</version>
     </dependency>
+    <!-- Finds the lines in which the text of a picture has changed. -->
+    <dependency>
+      <groupId>io.github.java-diff-utils</groupId>
+      <artifactId>java-diff-utils</artifactId>
+      <version>4.18</version>
+    </dependency>
     <!-- Reads the Compose files of tutorials, with their anchors and merge keys. -->
     <dependency>
       <groupId>org.yaml</groupId>

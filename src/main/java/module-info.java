@@ -10,6 +10,7 @@ module dev.vitrine {
     requires org.slf4j;
     requires org.yaml.snakeyaml;
     requires info.picocli;
+    requires io.github.javadiffutils;
     requires com.fasterxml.jackson.annotation;
     requires com.fasterxml.jackson.core;
     requires com.fasterxml.jackson.databind;

@@ -1,5 +1,8 @@
 package dev.vitrine.cli;
 
+import com.github.difflib.DiffUtils;
+import com.github.difflib.patch.AbstractDelta;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -34,40 +37,19 @@ final class LineDifference {
     }
 
     private static List<String> unmatched(List<String> kept, List<String> actual) {
-        int[][] common = common(kept, actual);
         List<String> lines = new ArrayList<>();
-        int k = 0;
-        int a = 0;
-        while (k < kept.size() || a < actual.size()) {
-            boolean hasBoth = k < kept.size() && a < actual.size();
-            if (hasBoth && kept.get(k).equals(actual.get(a))) {
-                k++;
-                a++;
-                continue;
-            }
-            boolean isChanged = hasBoth && common[k + 1][a + 1] == common[k][a];
-            boolean isGone = k < kept.size() && common[k + 1][a] == common[k][a];
-            if (isGone) {
-                lines.add("kept: " + kept.get(k++));
-            }
-            if (isChanged || !isGone) {
-                lines.add("new:  " + actual.get(a++));
+        for (AbstractDelta<String> delta : DiffUtils.diff(kept, actual).getDeltas()) {
+            List<String> gone = delta.getSource().getLines();
+            List<String> added = delta.getTarget().getLines();
+            for (int i = 0; i < Math.max(gone.size(), added.size()); i++) {
+                if (i < gone.size()) {
+                    lines.add("kept: " + gone.get(i));
+                }
+                if (i < added.size()) {
+                    lines.add("new:  " + added.get(i));
+                }
             }
         }
         return lines;
-    }
-
-    /// The length of the longest common subsequence, from each pair of lines on.
-    private static int[][] common(List<String> kept, List<String> actual) {
-        int[][] common = new int[kept.size() + 1][actual.size() + 1];
-        for (int k = kept.size() - 1; k >= 0; k--) {
-            for (int a = actual.size() - 1; a >= 0; a--) {
-                common[k][a] =
-                        kept.get(k).equals(actual.get(a))
-                                ? common[k + 1][a + 1] + 1
-                                : Math.max(common[k + 1][a], common[k][a + 1]);
-            }
-        }
-        return common;
     }
 }
