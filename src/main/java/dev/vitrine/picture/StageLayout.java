@@ -68,9 +68,6 @@ import java.util.stream.Stream;
 /// the closest [ZoomLevel] at which everything fits, or the one that the user chose.
 public final class StageLayout implements DrawingSource {
 
-    /// Pixels of the wheel per row of the grid.
-    private static final double WHEEL_ROW = 14;
-
     /// The number of values of [GridFrame#detail].
     private static final int GRID_DETAILS = 4;
 
@@ -118,16 +115,10 @@ public final class StageLayout implements DrawingSource {
     private OptionalLong pulsingEndMs = OptionalLong.empty();
 
     private final WheelSteps zoomSteps = new WheelSteps(WheelSteps.NOTCH_PIXELS);
-    private final WheelSteps logSteps = new WheelSteps(WHEEL_ROW);
+    private final StageScroll scroll = new StageScroll(last::forget);
 
     /// The partition whose row the user has opened; null for none.
     private @Nullable TopicPartition opened;
-
-    /// The first row of the grid that is in view. The wheel moves it by fractions.
-    private double firstRow;
-
-    /// See [Viewing#scrolled].
-    private final Map<TopicPartition, Long> scrolled = new LinkedHashMap<>();
 
     /// The selection of the newest layout. The grid scrolls to a new one.
     private @Nullable Subject laidOutSelection;
@@ -179,36 +170,6 @@ public final class StageLayout implements DrawingSource {
         choose(null);
     }
 
-    private void scrollTo(double row) {
-        firstRow = Math.max(0, row);
-        last.forget();
-    }
-
-    private void scroll(GridButton.ScrollLog log) {
-        if (log.first() == GridButton.ScrollLog.NEWEST) {
-            scrolled.remove(log.id());
-        } else {
-            scrolled.put(log.id(), log.first());
-        }
-        last.forget();
-    }
-
-    /// The wheel presses an arrow of the row under the mouse.
-    private boolean scrollLog(double y, double pixels) {
-        for (DrawnElement each : drawn.elements()) {
-            if (each.value() instanceof GridButton.ScrollLog log
-                    && log.isBack() == (pixels > 0)
-                    && each.bounds().y() <= y
-                    && y <= each.bounds().bottom()) {
-                if (logSteps.add(pixels) != 0) {
-                    scroll(log);
-                }
-                return true;
-            }
-        }
-        return false;
-    }
-
     private boolean isExplored() {
         return onPress != null && !options.isLesson();
     }
@@ -217,9 +178,9 @@ public final class StageLayout implements DrawingSource {
     public boolean pressed(DrawnElement element) {
         if (element.value() instanceof GridButton button) {
             switch (button) {
-                case GridButton.ScrollLog log -> scroll(log);
+                case GridButton.ScrollLog log -> scroll.press(log);
                 case GridButton.Close() -> open(null);
-                case GridButton.Scroll(int rows) -> scrollTo(firstRow + rows);
+                case GridButton.Scroll(int rows) -> scroll.byRows(rows);
             }
             return true;
         }
@@ -340,35 +301,17 @@ public final class StageLayout implements DrawingSource {
     @Override
     public boolean moved(Gesture gesture) {
         if (gesture.kind() != Gesture.Kind.ZOOM) {
-            return scroll(gesture);
+            return scroll.move(
+                    gesture,
+                    drawn,
+                    rested != null
+                            && rested.arrangement() instanceof GridStage grid
+                            && grid.frame().scrolls());
         }
         int steps = zoomSteps.add(gesture.dy());
         if (steps != 0) {
             zoom(steps);
         }
-        return true;
-    }
-
-    private boolean scroll(Gesture gesture) {
-        boolean wasScrolled = !scrolled.isEmpty();
-        if (gesture.kind() == Gesture.Kind.END) {
-            scrolled.clear();
-            last.forget();
-        }
-        if (rested == null
-                || !(rested.arrangement() instanceof GridStage grid)
-                || !grid.frame().scrolls()
-                || Math.abs(gesture.dx()) > Math.abs(gesture.dy())) {
-            return gesture.kind() == Gesture.Kind.SCROLL
-                    ? scrollLog(gesture.y(), gesture.dx() + gesture.dy())
-                    : wasScrolled;
-        }
-        scrollTo(
-                switch (gesture.kind()) {
-                    case HOME -> 0;
-                    case END -> Integer.MAX_VALUE;
-                    case SCROLL, DRAG, ZOOM -> firstRow - gesture.dy() / WHEEL_ROW;
-                });
         return true;
     }
 
@@ -485,7 +428,7 @@ public final class StageLayout implements DrawingSource {
             opened = null;
         }
         StageScene scene = scene(input.snapshot(), input.nowMs(), input.isStill());
-        scrolled.keySet().removeIf(id -> input.snapshot().partition(id) == null);
+        scroll.forgetDeletedLogs(input.snapshot());
         if (scene.brokers().isEmpty()) {
             motion.clear();
             rested = null;
@@ -529,7 +472,7 @@ public final class StageLayout implements DrawingSource {
                         isNarrow,
                         opened,
                         List.of(),
-                        new LinkedHashMap<>(scrolled),
+                        scroll.logs(),
                         hues);
         return new StageScene(snapshot, nowMs, options, needs, viewing, flow.ways());
     }
@@ -598,11 +541,9 @@ public final class StageLayout implements DrawingSource {
 
         Highlight highlight = Highlight.of(input.snapshot(), input.selection());
 
-        GridStage.View view = new GridStage.View(chosen, (int) firstRow, wanted(scene, input));
+        GridStage.View view = new GridStage.View(chosen, scroll.firstRow(), wanted(scene, input));
         GridStage grid = grid(scene, highlight, input.width(), input.height(), view, measure);
-        if (grid.frame().first() != (int) firstRow) {
-            firstRow = grid.frame().first();
-        }
+        scroll.follow(grid.frame());
         laidOutSelection = input.selection();
         return grid.draw(input, received, measure);
     }

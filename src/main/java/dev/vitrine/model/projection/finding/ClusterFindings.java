@@ -99,7 +99,7 @@ record ClusterFindings(Snapshot now, Waits waits) {
                         .because(waits.nodes().noController()));
     }
 
-    /// If the only broker is dead, all are down, which is another finding.
+    /// A single broker is never dead here: another finding reports that all brokers are down.
     private static Message tooFewBrokers(int silent, int all, boolean areDead) {
         return all == 1
                 ? Message.of("The only broker does not answer.")

@@ -30,7 +30,8 @@ public final class AmpleRoom {
 
     private AmpleRoom() {}
 
-    /// Lays a moment out at rest, with all records that can be read at once.
+    /// Lays a moment out at rest, with all records that can be read at once. A large layout is
+    /// slow, so it is repeated only if records have arrived.
     static Drawing layOut(
             DrawingInput moment,
             StageScene scene,
