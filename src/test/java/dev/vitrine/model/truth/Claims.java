@@ -80,6 +80,7 @@ final class Claims {
         SentenceClaims.addTo(this);
         OutcomeClaims.addTo(this);
         ShapeClaims.addTo(this);
+        DescriptionClaims.addTo(this);
         SignClaims.addTo(this);
         RecordClaims.addTo(this);
         ScoreClaims.addTo(this);
@@ -90,12 +91,11 @@ final class Claims {
 
     /// @param form a regular expression, in which `#` is a number and `@` a name
     void add(String kind, String form, BiPredicate<Said, Witness> check) {
-        byKind.computeIfAbsent(kind, _ -> new ArrayList<>())
-                .add(
-                        new Claim(
-                                Pattern.compile(
-                                        form.replace("#", "(\\d+)").replace("@", "([\\w-]+)")),
-                                check));
+        byKind.computeIfAbsent(kind, _ -> new ArrayList<>()).add(new Claim(pattern(form), check));
+    }
+
+    static Pattern pattern(String form) {
+        return Pattern.compile(form.replace("#", "(\\d+)").replace("@", "([\\w-]+)"));
     }
 
     /// A form that needs no check, or that the witness cannot check.

@@ -406,7 +406,7 @@ final class ClusterDetailClaims {
                                         it.word(1), log -> log.highWatermark() == it.number(3)));
     }
 
-    private static NodeStatus.State state(String word) {
+    static NodeStatus.State state(String word) {
         return Stream.of(NodeStatus.State.values())
                 .filter(each -> each.name().equalsIgnoreCase(word))
                 .findFirst()

@@ -40,7 +40,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /// Collects what free play says at one moment: the sentence, all findings with their causes, the
-/// top bar, the inspector of each thing, and the signs and tooltips on the stage.
+/// top bar, the inspector of each thing, and the signs, tooltips and description of the stage.
 final class Screen {
     private static final Set<DrawnElement.Role> WITH_TOOLTIP =
             EnumSet.range(DrawnElement.Role.BROKER, DrawnElement.Role.PARTITION);
@@ -151,6 +151,7 @@ final class Screen {
                 new DrawingInput(now, now.atMs(), 1_800, 1_200, 0, null, Theme.DARK.palette());
         DrawingSource source = picture == Picture.TOPICS ? flow : stage;
         Fx.on(() -> source.draw(input, measure)).elements().forEach(each -> add(each, all));
+        DescriptionClaims.statements(Fx.on(() -> source.description(input))).forEach(all::add);
         return all;
     }
 

@@ -18,8 +18,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// Judges what the window says about stored runs of [TruthTest], and shows that the witness can
@@ -32,8 +34,14 @@ final class StoredTruthTest {
         RaisedNumbers raised = new RaisedNumbers();
         List<StoredRun> runs = StoredRun.in(folder);
         List<String> objections = new ArrayList<>();
+        Set<String> texts = new HashSet<>();
         for (StoredRun run : runs) {
-            run.judge(raised::tryAll).forEach(each -> objections.add(run + ": " + each));
+            run.judge(
+                            (said, truth) -> {
+                                raised.tryAll(said, truth);
+                                said.forEach(each -> texts.add(each.text()));
+                            })
+                    .forEach(each -> objections.add(run + ": " + each));
         }
         Files.write(Path.of("target", "raised-numbers.txt"), raised.report());
         assertThat(runs).isNotEmpty();
@@ -43,6 +51,9 @@ final class StoredTruthTest {
                     .as("numbers that the witness does not check")
                     .isEmpty();
             assertThat(raised.needlessExceptions()).as("exceptions to delete").isEmpty();
+            assertThat(DescriptionClaims.FORMS)
+                    .as("forms that the descriptions have")
+                    .allMatch(form -> texts.stream().anyMatch(form.asMatchPredicate()));
         }
     }
 
@@ -130,6 +141,10 @@ final class StoredTruthTest {
                         "inspector OfGroup|Lag: 3; records",
                         "inspector OfPartition|Leader: 1; was 2, epoch 0 → 1",
                         "tooltip CLIENT|not running",
+                        "description|Broker 1: killed",
+                        "description|orders-0: leader on broker 2",
+                        "description|Group kitchen: no member",
+                        "description|Consumer cook: has no partition",
                         "bar|1 of 3 brokers down")) {
             assertThat(
                             CLAIMS.objection(
