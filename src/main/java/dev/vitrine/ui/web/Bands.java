@@ -45,8 +45,9 @@ final class Bands {
     /// folded.
     private static final int NEEDED = 0;
 
-    /// What tells needed things apart: the setting above each of two clusters, and the topic and
-    /// the broker of a row. It is folded last.
+    /// What explains needed things: the setting above each of two clusters, the topic and the
+    /// broker of a row, the group of a member, and the second line of a long sign. It is folded
+    /// last.
     private static final int CAPTION = 1;
 
     /// The other things of a phrase, such as the second follower, and the records of a log at which
@@ -102,10 +103,15 @@ final class Bands {
                         CARDS.contains(each.role()) ? NEAR : NAMED,
                         Integer.MAX_VALUE);
                 boolean isCard = CARDS.contains(each.role());
-                all.raise(
-                        isCard ? fromName(each) : each.bounds(),
-                        isFirst ? NEEDED : NAMED,
-                        isCard ? 1 : BANDS_OF_THING);
+                if (isFirst && all.isLongSign(each, records)) {
+                    all.raise(each.bounds(), NEEDED, 1);
+                    all.raise(each.bounds(), CAPTION, BANDS_OF_THING);
+                } else {
+                    all.raise(
+                            isCard ? fromName(each) : each.bounds(),
+                            isFirst ? NEEDED : NAMED,
+                            isCard ? 1 : BANDS_OF_THING);
+                }
                 if (each.role() == Role.SIGN) {
                     nearestRecord(each.bounds(), records)
                             .ifPresent(record -> all.raise(record, NAMED, 1));
@@ -118,14 +124,14 @@ final class Bands {
                         shape instanceof Shape.Label label && label.style() == TextStyle.MONO_LARGE)
                 .filter(_ -> hasTwoClusters)
                 .forEach(shape -> all.raise(shape.bounds().inset(Shape.LABEL_AIR), CAPTION, 1));
-        boxes(drawing, Role.REPLICA).forEach(log -> all.keepName(log.inset(TOUCH), OTHER));
+        boxes(drawing, Role.REPLICA).forEach(log -> all.keepName(log.inset(TOUCH)));
         boxes(drawing, Role.PARTITION).stream()
                 .filter(log -> log.height() > SOLID_MAX)
                 .forEach(log -> all.keepCaption(log.inset(TOUCH), log));
         all.keepTopics(drawing);
         drawing.elements().stream()
                 .filter(each -> CARDS.contains(each.role()))
-                .forEach(card -> all.keepName(fromName(card), HEADING));
+                .forEach(all::keepHeading);
         return List.copyOf(all.bands);
     }
 
@@ -151,9 +157,25 @@ final class Bands {
         return new Box(box.x(), box.y() + above, box.width(), box.height() - above);
     }
 
-    /// The first band of a box stays as long as any other, and has at least a rank.
-    private void keepName(Box box, int rank) {
-        raise(box, Math.min(rank, rankOf(box)), 1);
+    /// Whether it is a list or a frame whose first line makes sense alone.
+    private boolean isLongSign(DrawnElement thing, List<Box> records) {
+        List<Band> own = bands.stream().filter(band -> band.reaches(thing.bounds())).toList();
+        return thing.role() == Role.SIGN
+                && own.size() > BANDS_OF_THING
+                && records.stream().noneMatch(own.get(1)::reaches);
+    }
+
+    private void keepHeading(DrawnElement card) {
+        Box box = fromName(card);
+        raise(
+                box,
+                Math.clamp(rankOf(box), card.role() == Role.GROUP ? CAPTION : NEEDED, HEADING),
+                1);
+    }
+
+    /// The first band of a box stays as long as any other.
+    private void keepName(Box box) {
+        raise(box, rankOf(box), 1);
     }
 
     /// Without its heading, a row would seem to belong to the topic above.

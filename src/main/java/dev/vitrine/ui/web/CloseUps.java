@@ -113,12 +113,14 @@ final class CloseUps {
     }
 
     /// For the author of the lesson: what the narrow drawing lacks.
+    ///
+    /// @param step empty for a page of code
     List<String> warnings(String step) {
         return missing.stream()
                 .map(each ->
-                        "in step %s a phone has no room for \"%s\" (%s), and %s"
+                        "%s a phone has no room for \"%s\" (%s), and %s"
                                 .formatted(
-                                        step,
+                                        step.isEmpty() ? "beside the code" : "in step " + step,
                                         each.phrase(),
                                         each.address(),
                                         shows(elements, each)

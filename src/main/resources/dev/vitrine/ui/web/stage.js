@@ -155,12 +155,15 @@ export class Stage {
 
   // Shapes that stay are not touched, so the browser paints little.
   #fill () {
+    const folds = this.#strips.filter(strip => strip.isFolded)
     for (const strip of this.#strips) {
       const before = strip.painted
       strip.painted = new Map()
       const wanted = this.#numbers.filter(number => {
         const [from, to] = this.#svg(number).height
-        return from < strip.to && to > strip.from && (!strip.isFolded || from < strip.from - REACH || to > strip.to + REACH || from > strip.to - LANE)
+        // A folded shape must not leave its edge in the next strip.
+        const home = strip.isFolded ? strip : folds.find(each => each.from < (from + to) / 2 && (from + to) / 2 < each.to)
+        return from < strip.to && to > strip.from && (!home || from < home.from - REACH || to > home.to + REACH || from > home.to - LANE)
       }).map(number => {
         const node = before.get(number) ?? Object.assign(document.createElementNS(SVG, 'g'), { innerHTML: this.#svg(number).markup })
         before.delete(number)

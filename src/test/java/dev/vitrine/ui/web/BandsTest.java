@@ -62,4 +62,41 @@ final class BandsTest {
                 .extracting(Bands.Band::rank)
                 .containsExactly(3, 3, 3, 6, 1, 1, 0, 6);
     }
+
+    private List<Integer> ranksWithLastNamed() {
+        return Bands.of(
+                        new Drawing(357, 260, shapes, elements),
+                        List.of(),
+                        List.of(List.of(elements.getLast())),
+                        false)
+                .stream()
+                .map(Bands.Band::rank)
+                .toList();
+    }
+
+    @Test
+    void aSignOfManyLinesNeedsOnlyItsFirst() {
+        add(
+                DrawnElement.Role.SIGN,
+                "waits for",
+                line(10).union(line(40)).union(line(70)),
+                new Subject.OfClient("shop"));
+
+        assertThat(ranksWithLastNamed()).containsExactly(0, 1, 2);
+    }
+
+    @Test
+    void aSignAtAMemberNeedsItsNameMoreThanThatOfItsGroup() {
+        Box sign = line(70);
+        Subject cook = new Subject.OfClient("cook");
+        add(
+                DrawnElement.Role.GROUP,
+                "kitchen",
+                line(10).union(sign),
+                new Subject.OfGroup("kitchen"));
+        add(DrawnElement.Role.MEMBER, "cook", line(40).union(sign), cook);
+        add(DrawnElement.Role.SIGN, "skips", sign, cook);
+
+        assertThat(ranksWithLastNamed()).containsExactly(1, 0, 0);
+    }
 }

@@ -50,5 +50,11 @@ final class CloseUpsTest {
                 .singleElement()
                 .asString()
                 .startsWith("in step 1.2 a phone has no room for \"The shop\" (shop)");
+        assertThat(
+                        new CloseUps(new Drawing(357, 400, List.of(), List.of()), with, named)
+                                .warnings(""))
+                .singleElement()
+                .asString()
+                .startsWith("beside the code a phone has no room");
     }
 }
