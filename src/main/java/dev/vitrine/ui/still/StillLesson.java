@@ -173,6 +173,7 @@ public abstract class StillLesson extends ForwardingAudience implements AutoClos
     public void onStep(String number, Step begun) {
         super.onStep(number, begun);
         step = number;
+        window.beginStep(begun.guidance());
         if (!isChallenge) {
             play.onStep(number, begun);
         }

@@ -1,6 +1,8 @@
 package dev.vitrine.ui.still;
 
+import dev.vitrine.lesson.Guidance;
 import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.ViewDirective;
 import dev.vitrine.lesson.file.LessonLibrary;
@@ -51,6 +53,7 @@ final class StillWindow implements AutoCloseable {
     private final @Nullable StillPanels panels;
 
     private boolean varies;
+    private boolean hasVaryingSign;
 
     /// @param library in the language of the lesson
     StillWindow(PlayedLesson played, LessonLibrary library, LessonScreenshots.Format format) {
@@ -144,6 +147,14 @@ final class StillWindow implements AutoCloseable {
         }
     }
 
+    /// The stage draws the signs of a step from its start. Chance decides a broker's port, and
+    /// which broker a client asks for metadata.
+    void beginStep(Guidance step) {
+        hasVaryingSign =
+                step.references().stream()
+                        .anyMatch(each -> each.sign() == Sign.PORT || each.sign() == Sign.METADATA);
+    }
+
     /// The stage that is shown.
     DrawingView stage() {
         return panels == null || layout().isShown() ? layout().stage() : panels.stage();
@@ -157,7 +168,7 @@ final class StillWindow implements AutoCloseable {
                 name,
                 Picture.pixels(window.scene().snapshot(null)),
                 text(),
-                varies ? stageArea() : null);
+                varies || hasVaryingSign ? stageArea() : null);
     }
 
     private PictureText text() {

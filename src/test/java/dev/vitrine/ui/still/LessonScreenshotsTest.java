@@ -12,11 +12,14 @@ import dev.vitrine.ui.theme.Theme;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /// The texts of the pictures of stored runs.
 @Tag("slow")
@@ -26,8 +29,14 @@ final class LessonScreenshotsTest {
 
     private static Map<String, PictureText> texts(Source source, Layout layout)
             throws InterruptedException {
+        return pictures(source, layout, Screenshot::text);
+    }
+
+    private static <T> Map<String, T> pictures(
+            Source source, Layout layout, Function<Screenshot, T> part)
+            throws InterruptedException {
         HeadlessDrawing.start();
-        Map<String, PictureText> texts = new LinkedHashMap<>();
+        Map<String, T> parts = new LinkedHashMap<>();
         try (PlayedLesson played = source.open(SHIPPED);
                 StillLesson pictures =
                         new LessonScreenshots(
@@ -36,10 +45,10 @@ final class LessonScreenshotsTest {
                                 SHIPPED,
                                 new LessonScreenshots.Format(
                                         1_280, 720, Theme.LIGHT, false, layout),
-                                taken -> texts.put(taken.name(), taken.text()))) {
+                                taken -> parts.put(taken.name(), part.apply(taken)))) {
             var _ = played.play(pictures);
         }
-        return texts;
+        return parts;
     }
 
     @Test
@@ -82,5 +91,15 @@ final class LessonScreenshotsTest {
                         assertThat(String.join("\n", text.stage()))
                                 .contains("acks=all", "acks=1")
                                 .doesNotContainPattern(":\\d{4}|FETCH #"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"connecting", "stale-metadata"})
+    void stepThatNamesAPortOrAnAskedBrokerVariesFromItsStart(String id)
+            throws InterruptedException {
+        assertThat(pictures(Source.shipped(id), Layout.LESSON, taken -> taken.varying() != null))
+                .containsEntry("1.2", false)
+                .containsEntry("2.1-before", true)
+                .containsEntry("2.1", true);
     }
 }
