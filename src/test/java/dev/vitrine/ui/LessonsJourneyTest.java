@@ -137,7 +137,7 @@ final class LessonsJourneyTest {
         Files.createDirectory(folder.resolve("de"));
         Files.writeString(folder.resolve("de/phrases.json"), "{ \"More\": }");
         try (OpenWindow open = OpenWindow.ofThreeBrokers(0, new LessonLibrary(folder, "de"))) {
-            Await.until("the phrases' trouble", () -> isSaid(open, "de/phrases.json:1:"));
+            Await.until("the phrases' trouble", () -> open.hadNotice("de/phrases.json:1:"));
             open.click("#all-lessons");
             Await.until("the list", () -> isListed(open));
 
@@ -146,13 +146,9 @@ final class LessonsJourneyTest {
                 open.window().lessons().setLanguage("en");
                 return 0;
             });
-            Await.until("the course's trouble", () -> isSaid(open, "course.json:1:"));
+            Await.until("the course's trouble", () -> open.hadNotice("course.json:1:"));
             Await.until("the list", () -> isListed(open));
         }
-    }
-
-    private static boolean isSaid(OpenWindow open, String text) {
-        return open.window().notifications().shown().contains(text);
     }
 
     private static boolean isListed(OpenWindow open) {

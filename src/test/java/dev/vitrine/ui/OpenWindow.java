@@ -28,9 +28,11 @@ import javafx.stage.PopupWindow;
 import javafx.stage.Stage;
 import javafx.stage.Window;
 
+import org.controlsfx.control.NotificationPane;
 import org.testfx.api.FxRobot;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -47,6 +49,7 @@ final class OpenWindow implements AutoCloseable {
 
     private final WindowParts window;
     private final Stage stage;
+    private final List<String> notices = new ArrayList<>();
 
     /// For keys and dragging. Clicks go through [Mouse].
     final FxRobot robot = new FxRobot();
@@ -54,6 +57,10 @@ final class OpenWindow implements AutoCloseable {
     private OpenWindow(WindowParts window, Stage stage) {
         this.window = window;
         this.stage = stage;
+        NotificationPane pane = (NotificationPane) window.notifications().pane();
+        Runnable remember = () -> notices.add(window.notifications().shown());
+        pane.textProperty().subscribe(_ -> remember.run());
+        pane.showingProperty().subscribe(_ -> remember.run());
     }
 
     /// Opens it with three brokers on free ports, and waits until they serve.
@@ -133,6 +140,12 @@ final class OpenWindow implements AutoCloseable {
                 });
         Await.until("the content", () -> open.window.scene().getRoot().isVisible());
         return open;
+    }
+
+    /// Whether any notice so far had this text. On a slow computer a notice can end before a test
+    /// looks. On the JavaFX thread.
+    boolean hadNotice(String text) {
+        return notices.stream().anyMatch(each -> each.contains(text));
     }
 
     WindowParts window() {

@@ -45,8 +45,7 @@ final class OpeningTest {
         Files.write(run, new byte[] {1, 2, 3});
         try (OpenWindow open = OpenWindow.with(StartOptions.ofRun(run), LESSONS)) {
             Await.until("a cluster", () -> open.window().session() != null);
-            assertThat(Fx.on(() -> open.window().notifications().shown()))
-                    .contains("not a Vitrine recording");
+            assertThat(Fx.on(() -> open.hadNotice("not a Vitrine recording"))).isTrue();
         }
     }
 

@@ -331,14 +331,29 @@ final class TasksJourneyTest {
 
     @Test
     void aCommittedOffsetIsDraggedBackAndALogScrolls() {
-        onStage("older-orders-0@1");
-        until("the first record", _ -> open.hasElement("cell-orders-0@1-0"));
-        open.drag("committed-orders-0-kitchen", () -> open.cornerOf("cell-orders-0@1-0"));
+        until("more records than cells", _ -> open.hasElement("older-orders-0@1"));
+        // The cells and the flag must stand still.
+        onStage("pause-shop");
+        until(
+                "all is read and drawn",
+                now ->
+                        open.hasElement("resume-shop")
+                                && now.client("shop").produced().pending() == 0
+                                && kitchen().lags().stream().allMatch(lag -> lag.lag() == 0)
+                                && open.hasElement(cell(orders(0).logEnd() - 1)));
+        long first = open.partition("orders", 0).logEnd() - 5;
+        open.drag("committed-orders-0-kitchen", () -> open.cornerOf(cell(first)));
         open.submit("#ask-reset");
         until("read again", now -> now.client("cook1").consumed().duplicates() >= 5);
         assertThat(open.shown().client("cook2").consumed().duplicates()).isZero();
+        onStage("older-orders-0@1");
+        until("older records", _ -> open.hasElement(cell(first - 1)));
         onStage("newer-orders-0@1");
-        until("later records", _ -> !open.hasElement("cell-orders-0@1-0"));
+        until("later records", _ -> !open.hasElement(cell(first - 1)));
+    }
+
+    private static String cell(long offset) {
+        return "cell-orders-0@1-" + offset;
     }
 
     @Test
