@@ -19,7 +19,7 @@
     <maven.compiler.release>25</maven.compiler.release>
     <kafka.version>4.4.0</kafka.version>
     <javafx.version>26.0.1</javafx.version>
-    <jackson.version>2.20.1</jackson.version>
+    <jackson.version>2.21.7</jackson.version>
     <junit.version>6.1.3</junit.version>
     <slf4j.version>2.0.17</slf4j.version>
     <testfx.version>4.0.18</testfx.version>
