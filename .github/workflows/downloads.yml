@@ -19,9 +19,10 @@ jobs:
           - { name: mac-arm64, os: macos-latest, program: Vitrine.app/Contents/MacOS/Vitrine }
           - { name: windows-x86-64, os: windows-latest, program: Vitrine/Vitrine.exe }
     runs-on: ${{ matrix.os }}
+    timeout-minutes: 45
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
@@ -38,7 +39,7 @@ jobs:
       - name: Play a lesson with vitrine.jar
         shell: bash
         run: java -jar target/vitrine/vitrine.jar play kill-the-leader --headless --check
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: installer-${{ matrix.name }}
           if-no-files-found: error
@@ -46,13 +47,13 @@ jobs:
             target/installer/*.deb
             target/installer/*.dmg
             target/installer/*.msi
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: portable-${{ matrix.name }}
           if-no-files-found: error
           path: target/installer/vitrine-portable.*
       # The same on every system.
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: matrix.name == 'linux-x86-64'
         with:
           name: download
@@ -62,10 +63,11 @@ jobs:
     if: github.ref_type == 'tag'
     needs: build
     runs-on: ubuntu-latest
+    timeout-minutes: 15
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with:
           path: built
       # Both Macs make a file of the same name.

@@ -22,16 +22,15 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 120
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
           cache: maven
-      # The example programs in Python, and the outside client of some tests.
-      - run: sudo apt-get update && sudo apt-get install -y kcat python3-kafka python3-confluent-kafka
+      - run: SUDO=sudo .ci/install
       - run: ${{ matrix.command }}
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: failure()
         with:
           name: reports-${{ matrix.name }}
@@ -44,11 +43,12 @@ jobs:
     container: debian:stable
     timeout-minutes: 120
     steps:
+      # setup-java checks the signature of the JDK with gnupg.
       - run: >-
-          apt-get update && apt-get install -y git maven npm chromium poppler-utils
+          apt-get update && apt-get install -y git gnupg maven npm chromium poppler-utils
           fonts-dejavu-core libgtk-3-0 libxtst6 libxxf86vm1 libgl1
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25

@@ -1,7 +1,9 @@
-# For each push: the README's test command on every system, and on Linux the checks of the source and the slow tests.
+# For each push and pull request: the README's test command on every system, and on Linux the checks
+# of the source and the slow tests.
 name: Verify
 on:
   push:
+  pull_request:
   workflow_dispatch:
 permissions:
   contents: read
@@ -14,14 +16,16 @@ jobs:
     runs-on: ${{ matrix.os }}
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
           cache: maven
+      - run: SUDO=sudo .ci/install
+        if: runner.os == 'Linux'
       - run: mvn -B -q verify
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: failure()
         with:
           name: reports-${{ matrix.os }}
@@ -33,14 +37,15 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
           cache: maven
+      - run: SUDO=sudo .ci/install
       - run: mvn -B -q verify -Pall -Dsweeps=part
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: failure()
         with:
           name: reports-slow
