@@ -1,6 +1,7 @@
 package dev.vitrine.ui;
 
 import dev.vitrine.ui.draw.DrawingView;
+import dev.vitrine.ui.draw.KeyboardLayouts;
 import dev.vitrine.ui.draw.Modifiers;
 import dev.vitrine.ui.panel.DiscardSheet;
 
@@ -184,6 +185,7 @@ final class Keys {
     }
 
     void install() {
+        KeyboardLayouts.install(scene);
         scene.addEventFilter(KeyEvent.KEY_PRESSED, this::pressed);
         scene.addEventFilter(KeyEvent.KEY_TYPED, this::typed);
         scene.addEventFilter(MouseEvent.MOUSE_PRESSED, event -> hasClicked = true);
@@ -323,13 +325,26 @@ final class Keys {
             case T -> done(window::toggleTheme);
             case DOWN -> arrow(1);
             case UP -> arrow(-1);
-            default -> {
-                int digit = isDigit(event) ? digit(event) : -1;
-                yield digit >= 0
-                        && (lesson.answer(digit)
-                                || (digit > 0 && done(() -> run.selectBroker(digit))));
-            }
+            default -> isDigit(event) && choose(digit(event));
         };
+    }
+
+    private boolean choose(int digit) {
+        return lesson.answer(digit) || (digit > 0 && done(() -> run.selectBroker(digit)));
+    }
+
+    /// A French keyboard types digits with Shift. Only the typed character tells them from the
+    /// symbols that other keyboards have there.
+    private boolean chooseWithShift(KeyEvent typed) {
+        if (!typed.isShiftDown() || !Modifiers.isPlain(typed) || window.isFormOpen()) {
+            return false;
+        }
+        boolean done = choose(Integer.parseInt(typed.getCharacter()));
+        if (scene.getFocusOwner() instanceof TextInputControl answer) {
+            // The answer is a number, and its field got the focus too late for this digit.
+            answer.replaceSelection(typed.getCharacter());
+        }
+        return done;
     }
 
     private boolean arrow(int step) {
@@ -350,10 +365,11 @@ final class Keys {
         }
         boolean zooms = isIn(scene.getFocusOwner(), DrawingView.class);
         boolean done =
-                switch (event.getCharacter()) {
+                switch (KeyboardLayouts.character(event)) {
                     case "+", "=" -> !zooms && done(() -> window.zoom(1));
                     case "-" -> !zooms && done(() -> window.zoom(-1));
                     case "0" -> done(() -> window.zoom(0));
+                    case "1", "2", "3", "4", "5", "6", "7", "8", "9" -> chooseWithShift(event);
                     case "?" -> done(window::toggleSheet);
                     case "." -> done(run::stepTime);
                     case "[" -> done(() -> window.openTab(-1));

@@ -13,6 +13,8 @@ import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.StackPane;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
@@ -95,6 +97,77 @@ class KeysTest {
         });
 
         assertThat(done).isEmpty();
+    }
+
+    /// The codes and texts are those that JavaFX reports. Windows gives a pressed key the text that
+    /// it has without Shift.
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        "French 1 on Linux, false, AMPERSAND, 1, 1, true, answer selectBroker",
+        "French 2 on Linux, false, UNDEFINED, 2, 2, true, answer selectBroker",
+        "French 1 on Windows, false, DIGIT1, &, 1, true, answer selectBroker",
+        "French 1 on Windows without Shift, false, DIGIT1, &, &, false, answer selectBroker",
+        "French 3 in a lesson, true, QUOTEDBL, 3, 3, true, answer",
+        "French 3 in a lesson on Windows, true, DIGIT3, \", 3, true, answer",
+        "French minus, false, MINUS, -, -, false, zoom",
+        "Swiss plus, false, DIGIT1, +, +, true, zoom",
+        "English 1, false, DIGIT1, 1, 1, false, answer selectBroker",
+        "Russian T, false, UNDEFINED, е, е, false, toggleTheme",
+        "Russian T on Windows, false, T, е, е, false, toggleTheme",
+        "Russian Shift K, false, UNDEFINED, Л, Л, true, losePower",
+        "Russian R in a lesson, true, UNDEFINED, к, к, false, showStepAgain",
+        "Russian bracket, false, UNDEFINED, ъ, ъ, false, openTab"
+    })
+    void aKeyDoesWhatItsCharacterSaysOnce(
+            String name,
+            boolean inLesson,
+            KeyCode code,
+            String text,
+            String typed,
+            boolean shift,
+            String does) {
+        List<String> done = new ArrayList<>();
+        Fx.on(() -> {
+            Node root = withKeys(inLesson, done);
+            root.fireEvent(
+                    new KeyEvent(KeyEvent.KEY_PRESSED, "", text, code, shift, false, false, false));
+            root.fireEvent(
+                    new KeyEvent(
+                            KeyEvent.KEY_TYPED,
+                            typed,
+                            "",
+                            KeyCode.UNDEFINED,
+                            shift,
+                            false,
+                            false,
+                            false));
+            return true;
+        });
+
+        assertThat(done).as(name).containsExactly(does.split(" "));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"UNDEFINED, я, undo", "UNDEFINED, ы, savePicture", "DIGIT6, -, enlarge"})
+    void shortcutsWorkOnRussianAndFrenchKeyboards(KeyCode code, String text, String does) {
+        List<String> done = new ArrayList<>();
+        boolean isMac = OperatingSystem.isMac();
+        Fx.on(() -> {
+            withKeys(false, done)
+                    .fireEvent(
+                            new KeyEvent(
+                                    KeyEvent.KEY_PRESSED,
+                                    "",
+                                    text,
+                                    code,
+                                    false,
+                                    !isMac,
+                                    false,
+                                    isMac));
+            return true;
+        });
+
+        assertThat(done).containsExactly(does);
     }
 
     /// @param done gets the name of each action

@@ -3,6 +3,7 @@ package dev.vitrine.ui.lecture;
 import static dev.vitrine.support.text.Texts.english;
 import static dev.vitrine.support.text.Texts.say;
 
+import dev.vitrine.ui.draw.KeyboardLayouts;
 import dev.vitrine.ui.draw.Modifiers;
 
 import javafx.scene.Scene;
@@ -82,6 +83,7 @@ public final class LectureKeys {
     }
 
     static void install(Scene scene, Actions actions) {
+        KeyboardLayouts.install(scene);
         LectureKeys keys = new LectureKeys(scene, actions);
         scene.addEventFilter(KeyEvent.KEY_PRESSED, keys::pressed);
         scene.addEventFilter(KeyEvent.KEY_TYPED, keys::typed);
@@ -138,7 +140,7 @@ public final class LectureKeys {
     /// The full stop is on another key on each keyboard. The other characters are already handled.
     private void typed(KeyEvent event) {
         if (!isForOthers(event) && !isTyping()) {
-            if (event.getCharacter().equals(".")) {
+            if (KeyboardLayouts.character(event).equals(".")) {
                 actions.toggleDark();
             }
             event.consume();

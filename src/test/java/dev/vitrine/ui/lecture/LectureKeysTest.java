@@ -61,7 +61,7 @@ final class LectureKeysTest {
                         new KeyEvent(
                                 kind,
                                 isTyped ? character : "",
-                                "",
+                                isTyped ? "" : character,
                                 isTyped ? KeyCode.UNDEFINED : code,
                                 false,
                                 false,
@@ -95,6 +95,20 @@ final class LectureKeysTest {
     void eachKeyOfAClickerDoesOneThing(KeyCode code, String does) {
         String character = code == KeyCode.PERIOD ? "." : code.getChar();
 
+        assertThat(press(code, character, false)).containsExactly(does);
+    }
+
+    /// The codes are those that JavaFX reports on Linux.
+    @ParameterizedTest
+    @CsvSource({
+        "QUOTEDBL, 3, vote[3]",
+        "UNDEFINED, 2, vote[2]",
+        "SEMICOLON, ., toggleDark",
+        "UNDEFINED, и, toggleDark",
+        "UNDEFINED, ю, toggleDark",
+        "UNDEFINED, К, showAgain"
+    })
+    void frenchAndRussianKeysDoTheSame(KeyCode code, String character, String does) {
         assertThat(press(code, character, false)).containsExactly(does);
     }
 
