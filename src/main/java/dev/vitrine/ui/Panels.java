@@ -37,7 +37,6 @@ import java.util.stream.Stream;
 /// store those that the user opens, the open tab and the zoom.
 final class Panels {
     private static final double STAGE_WIDTH_MIN = 360;
-    private static final double STAGE_HEIGHT_MIN = 220;
 
     /// The width of the panel with a record: a share of the window's, within limits.
     private static final double RECORD_SHARE = 0.425;
@@ -94,7 +93,7 @@ final class Panels {
         this.records = records;
         stage = view.stage();
         stage.setId("stage");
-        stage.setMinSize(STAGE_WIDTH_MIN, STAGE_HEIGHT_MIN);
+        stage.setMinSize(STAGE_WIDTH_MIN, 0);
         drawer = tabs.drawer();
         metrics = new MetricRow(tabs::askWhy, () -> tabs.open("charts"));
         metrics.setVisible(preferences.isOpen(METRICS));
@@ -187,12 +186,7 @@ final class Panels {
         followPreferences(frame);
         frame.heightProperty().subscribe(high -> drawer.room(high.doubleValue()));
         Runnable fit =
-                () ->
-                        drawer.others(
-                                top.getHeight()
-                                        + STAGE_HEIGHT_MIN
-                                        + bars.getHeight()
-                                        + sentences.getHeight());
+                () -> drawer.others(top.getHeight() + bars.getHeight() + sentences.getHeight());
         sentences.heightProperty().subscribe(fit);
         top.heightProperty().subscribe(fit);
         bars.heightProperty().subscribe(fit);

@@ -2,8 +2,6 @@ package dev.vitrine.ui.common;
 
 import javafx.beans.property.ReadOnlyDoubleProperty;
 import javafx.beans.property.ReadOnlyDoubleWrapper;
-import javafx.geometry.HPos;
-import javafx.geometry.VPos;
 import javafx.scene.Group;
 import javafx.scene.Scene;
 import javafx.scene.layout.Region;
@@ -82,14 +80,7 @@ public final class ScaledRoot extends Region {
         scale.setX(now);
         scale.setY(now);
         factor.set(now);
-        layoutInArea(
-                content,
-                0,
-                0,
-                Math.ceil(getWidth() / now),
-                Math.ceil(getHeight() / now),
-                0,
-                HPos.LEFT,
-                VPos.TOP);
+        // The content has the window's size, even if one of its parts asks for more.
+        content.resize(Math.ceil(getWidth() / now), Math.ceil(getHeight() / now));
     }
 }

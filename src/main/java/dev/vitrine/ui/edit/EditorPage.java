@@ -9,6 +9,7 @@ import dev.vitrine.lesson.edit.LessonDocument;
 import dev.vitrine.ui.common.Appearance;
 import dev.vitrine.ui.draw.Modifiers;
 import dev.vitrine.ui.panel.PanelParts;
+import dev.vitrine.ui.panel.ResponsiveRow;
 import dev.vitrine.ui.theme.Fxml;
 import dev.vitrine.ui.theme.LiveText;
 
@@ -47,6 +48,7 @@ public final class EditorPage extends BorderPane {
         void recordMore(Lesson lesson);
     }
 
+    @FXML private ResponsiveRow header;
     @FXML private Button lessons;
     @FXML private Label title;
     @FXML private Label saved;
@@ -81,6 +83,7 @@ public final class EditorPage extends BorderPane {
         model = new EditorModel(file, this::update);
         stage = new EditorStage(model);
         Fxml.load("editor.fxml", this, Map.of("stage", stage));
+        header.hideInOrder(verdict, redo, undo);
         side.prefWidthProperty().bind(widthProperty().multiply(LIST_SHARE));
         fields.prefHeightProperty().bind(heightProperty().multiply(FIELDS_SHARE));
         steps.setCellFactory(_ -> new StepCell(model));

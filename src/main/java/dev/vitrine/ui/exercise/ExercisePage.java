@@ -15,6 +15,7 @@ import dev.vitrine.ui.common.Commands;
 import dev.vitrine.ui.common.FilePrompt;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.panel.PanelParts;
+import dev.vitrine.ui.panel.ResponsiveRow;
 import dev.vitrine.ui.theme.Fxml;
 import dev.vitrine.ui.theme.LiveText;
 
@@ -61,6 +62,7 @@ public final class ExercisePage extends BorderPane implements AutoCloseable {
     /// A moment of a test. The page keeps the recording.
     public record Moment(String title, Recording recording, long ms) {}
 
+    @FXML private ResponsiveRow header;
     @FXML private Button lessons;
     @FXML private Label title;
     @FXML private Label address;
@@ -116,6 +118,7 @@ public final class ExercisePage extends BorderPane implements AutoCloseable {
                         "output",
                         output);
         Fxml.load("exercise.fxml", this, parts);
+        header.hideInOrder(address, title);
         title.setText(lesson.title());
         taskPane.visibleProperty().bind(task.selectedProperty());
         stage.visibleProperty().bind(task.selectedProperty().not());

@@ -221,6 +221,7 @@ public final class LessonView extends BorderPane {
         this.stage = new ScaledDrawing(stage);
         this.title = new TitlePage(model);
         setId("lesson-view");
+        setMinSize(0, 0);
         addTitle();
         cause.setId("cause");
         cause.getStyleClass().add(LessonStyles.CAUSE);

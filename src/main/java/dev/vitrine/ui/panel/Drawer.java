@@ -23,6 +23,7 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
+import javafx.scene.shape.Rectangle;
 
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -48,6 +49,10 @@ public final class Drawer extends BorderPane {
     /// window still has room for logs.
     private static final double VIEW_SHARE = 0.47;
 
+    /// The stage keeps this height as long as the drawer has [#HEIGHT_MIN].
+    private static final double STAGE_HEIGHT = 220;
+
+    /// Where the stage would get less than this, both get the same.
     private static final double HEIGHT_MIN = 120;
 
     private static final double WIDTH_MIN = 480;
@@ -75,7 +80,7 @@ public final class Drawer extends BorderPane {
     /// The height of the window's content; zero before its first layout.
     private double room;
 
-    /// The least height of all that is above it.
+    /// The height of the bars above and below it.
     private double others;
 
     /// The most that the open view has needed since it was opened, so that the stage does not jump
@@ -116,6 +121,12 @@ public final class Drawer extends BorderPane {
                 onHeight.accept(getPrefHeight());
             }
         });
+        // In a small window it is cut off, and pushes no bar out of the window.
+        setMinWidth(0);
+        Rectangle clip = new Rectangle();
+        clip.widthProperty().bind(widthProperty());
+        clip.heightProperty().bind(heightProperty());
+        setClip(clip);
         open(STORY);
     }
 
@@ -258,8 +269,7 @@ public final class Drawer extends BorderPane {
         fit();
     }
 
-    /// @param high the least height of all that is above it. It leaves that room, so that its
-    ///   bottom stays in the window
+    /// @param high the height of all bars above and below it. It shares the rest with the stage
     public void others(double high) {
         others = high;
         fit();
@@ -271,11 +281,12 @@ public final class Drawer extends BorderPane {
         double around = snappedTopInset() + getTop().prefHeight(-1) + snappedBottomInset();
         double wanted =
                 Math.min(chosen > 0 ? chosen : Math.round(suitable), Math.ceil(around + needed));
-        double most = room > 0 ? room - others : wanted;
+        double shared = room > 0 ? room - others : Double.POSITIVE_INFINITY;
+        double least = Math.clamp(Math.floor(shared / 2), 0, HEIGHT_MIN);
         double height =
                 isFolded
                         ? USE_COMPUTED_SIZE
-                        : Math.clamp(wanted, HEIGHT_MIN, Math.max(HEIGHT_MIN, most));
+                        : Math.clamp(wanted, least, Math.max(least, shared - STAGE_HEIGHT));
         setMinHeight(height);
         setPrefHeight(height);
         setMaxHeight(height);

@@ -98,7 +98,10 @@ public final class FilmBar extends ResponsiveRow {
         setSteps(
                 List.of(
                         tight -> PanelParts.show(lately, !tight),
-                        tight -> PanelParts.show(size, !tight && !isPage)));
+                        tight -> PanelParts.show(size, !tight && !isPage),
+                        tight -> PanelParts.show(count, !tight && !isPage),
+                        tight -> PanelParts.show(perSecond, !tight && !isPage),
+                        tight -> PanelParts.show(span, !tight)));
     }
 
     private <T> void offer(ComboBox<T> field, List<T> choices, T first, Function<T, String> text) {
@@ -133,6 +136,7 @@ public final class FilmBar extends ResponsiveRow {
         List.of(kind, perSecond, size, count).forEach(each -> PanelParts.show(each, !isPage));
         List.of(contents, about).forEach(each -> PanelParts.show(each, isPage));
         PanelParts.show(this, true);
+        fit();
     }
 
     /// Opens for a web page, with the whole run.

@@ -1,14 +1,14 @@
 package dev.vitrine.ui.panel;
 
 import javafx.geometry.Bounds;
-import javafx.geometry.Insets;
-import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 
 import org.jspecify.annotations.Nullable;
+
+import java.util.function.DoubleUnaryOperator;
 
 /// A small form above or below a button until the user clicks beside it. It is part of the window's
 /// own scene, so that it looks the same on every desktop.
@@ -29,11 +29,7 @@ final class Popover {
         // A button inside the open popover disappears with it.
         Node back = isIn(from, shown) ? cameFrom : from;
         hide();
-        StackPane veil = new StackPane(content);
-        veil.setPickOnBounds(true);
-        // A small window must not shrink the content.
-        veil.setMinSize(0, 0);
-        content.setMaxSize(Region.USE_PREF_SIZE, Region.USE_PREF_SIZE);
+        Veil veil = new Veil(content);
         veil.setOnMousePressed(event -> {
             if (veil.equals(event.getTarget())) {
                 hide();
@@ -41,25 +37,48 @@ final class Popover {
         });
         over.getChildren().add(veil);
         veil.applyCss();
-        double left = at.getMaxX() - content.prefWidth(-1);
-        double farthest = over.getWidth() - content.prefWidth(-1) - EDGE;
-        double x = Math.clamp(left, EDGE, Math.max(EDGE, farthest));
-        // Above a button in the lower half, so that the content can grow.
-        boolean above = at.getCenterY() > over.getHeight() / 2;
-        veil.setAlignment(above ? Pos.BOTTOM_LEFT : Pos.TOP_LEFT);
-        StackPane.setMargin(
-                content,
-                above
-                        ? new Insets(0, 0, over.getHeight() - at.getMinY() + GAP, x)
-                        : new Insets(at.getMaxY() + GAP, 0, 0, x));
-        // A form that is too tall for that side covers its button.
-        if (content.prefHeight(content.prefWidth(-1)) + GAP
-                > (above ? at.getMinY() : over.getHeight() - at.getMaxY())) {
-            veil.setAlignment(Pos.CENTER_LEFT);
-            StackPane.setMargin(content, new Insets(0, 0, 0, x));
-        }
+        veil.placeAt(at);
         shown = veil;
         cameFrom = back;
+    }
+
+    /// Covers the window, and keeps the form inside when the form grows or the window shrinks.
+    private final class Veil extends Pane {
+        private final Region form;
+        private double left;
+
+        /// The top of the form for its height.
+        private DoubleUnaryOperator top = _ -> 0;
+
+        Veil(Region form) {
+            super(form);
+            this.form = form;
+            setMinSize(0, 0);
+        }
+
+        void placeAt(Bounds button) {
+            double width = form.prefWidth(-1);
+            left = button.getMaxX() - width;
+            // Above a button in the lower half, so that the form can grow.
+            boolean above = button.getCenterY() > over.getHeight() / 2;
+            double room = above ? button.getMinY() : over.getHeight() - button.getMaxY();
+            if (form.prefHeight(width) + GAP > room) {
+                // A form that is too tall for that side covers its button.
+                top = height -> (getHeight() - height) / 2;
+            } else {
+                top = height -> above ? button.getMinY() - GAP - height : button.getMaxY() + GAP;
+            }
+        }
+
+        @Override
+        protected void layoutChildren() {
+            double width = snapSizeX(Math.min(form.prefWidth(-1), getWidth() - 2 * EDGE));
+            double height = snapSizeY(form.prefHeight(width));
+            double x = Math.max(EDGE, Math.min(left, getWidth() - width - EDGE));
+            // Of a form that is taller than the window, the buttons stay in sight.
+            double y = Math.min(Math.max(0, top.applyAsDouble(height)), getHeight() - height);
+            form.resizeRelocate(snapPositionX(x), snapPositionY(y), width, height);
+        }
     }
 
     private static boolean isIn(Node node, @Nullable Node parent) {

@@ -1,7 +1,9 @@
 package dev.vitrine.ui.panel;
 
+import javafx.scene.control.Labeled;
 import javafx.scene.layout.HBox;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -20,6 +22,16 @@ public class ResponsiveRow extends HBox {
     public final void setSteps(List<Consumer<Boolean>> inOrder) {
         steps = List.copyOf(inOrder);
         fit();
+    }
+
+    /// Sets steps that each hide a part. The row fits again when the text of one changes.
+    public final void hideInOrder(Labeled... parts) {
+        List<Consumer<Boolean>> hiding = new ArrayList<>();
+        for (Labeled part : parts) {
+            hiding.add(taken -> PanelParts.show(part, !taken));
+            part.textProperty().subscribe((_, _) -> fit());
+        }
+        setSteps(hiding);
     }
 
     /// Takes as few steps as needed.
