@@ -65,7 +65,7 @@ final class BrokerFaultsJourneyTest {
                 .noneMatch(OfferMenu.class::isInstance);
 
         open.click("#inspector-slow");
-        open.robot.interact(() -> number("#slow-disk-ms").getValueFactory().setValue(70));
+        open.robot.interact(() -> number("#slow-disk-ms").getEditor().setText("70"));
         open.click("#slow-disk-submit");
         Await.until("a slow disk", () -> node(1).faults().slowDiskMs() == 70);
         assertThat(faults()).containsExactly(new Fault.SlowDisk(1, 70));
@@ -175,8 +175,7 @@ final class BrokerFaultsJourneyTest {
         return Objects.requireNonNull(open.window().scene().lookup(id), id);
     }
 
-    @SuppressWarnings("unchecked")
-    private static Spinner<Integer> number(String id) {
-        return (Spinner<Integer>) button(id);
+    private static Spinner<?> number(String id) {
+        return (Spinner<?>) button(id);
     }
 }

@@ -35,7 +35,12 @@ final class DiagnosisJourneyTest {
             Await.until("the first case", () -> model.promptProperty().get() == Prompt.TURN);
             open.click("#case-number");
             Fx.on(() -> {
-                ((TextField) open.node("#case-number")).setText("8");
+                TextField number = (TextField) open.node("#case-number");
+                number.setText("1.5");
+                assertThat(number.getText()).isEqualTo("1.5");
+                assertThat(open.node("#case-refusal").isVisible()).isTrue();
+                assertThat(open.node("#start-case").isVisible()).isFalse();
+                number.setText("8");
                 return true;
             });
             open.robot.type(KeyCode.ENTER);

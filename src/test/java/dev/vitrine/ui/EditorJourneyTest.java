@@ -16,6 +16,7 @@ import dev.vitrine.ui.model.LessonModel;
 import javafx.scene.control.Label;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.TextField;
+import javafx.scene.input.KeyCode;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -171,6 +172,9 @@ final class EditorJourneyTest {
 
     private void editRecordsAndUseTheList() {
         open.click("#edit-step-3");
+        type("#edit-records", "1.5");
+        open.robot.type(KeyCode.ENTER);
+        reads("#edit-records-refusal", "Enter a whole number from 1 to");
         type("#edit-records", "7");
         type("#edit-explain", "All are in sync.");
         reads("#edit-verdict", "Plays");

@@ -12,6 +12,7 @@ import dev.vitrine.support.output.OutputKind;
 import dev.vitrine.ui.common.Appearance;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.export.TextExport;
+import dev.vitrine.ui.model.InvalidInput;
 import dev.vitrine.ui.panel.NumberField;
 import dev.vitrine.ui.panel.PanelParts;
 import dev.vitrine.ui.panel.SettingPicker;
@@ -31,7 +32,6 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 
 /// Measures one lesson: the form, the progress and the charts. The runs go on while it is hidden.
 @SuppressWarnings("NullAway.Init")
@@ -71,6 +71,7 @@ public final class ComparisonSheet extends VBox {
         title.setText(say("Measure “%s”", lesson.title()));
         caveat.setText(say(ComparisonTable.CAVEAT));
         times.offer(1, Comparison.TIMES_MAX, TIMES_DEFAULT);
+        times.explainWith(say("Runs per value"), picker::reject);
         start.setOnAction(event -> picker.read().ifPresent(this::start));
         cancel.setOnAction(event -> cancel());
         hide.setOnAction(event -> onHide.run());
@@ -96,11 +97,10 @@ public final class ComparisonSheet extends VBox {
     private void start(ChangeableSetting varied) {
         Comparison comparison;
         try {
-            comparison =
-                    new Comparison(
-                            lesson,
-                            varied,
-                            Objects.requireNonNullElse(times.getValue(), TIMES_DEFAULT));
+            comparison = new Comparison(lesson, varied, times.whole());
+        } catch (InvalidInput e) {
+            picker.reject(String.valueOf(e.getMessage()));
+            return;
         } catch (WorkloadException e) {
             showFailure(String.valueOf(e.getMessage()));
             return;

@@ -6,6 +6,7 @@ import dev.vitrine.cluster.workload.WorkloadException;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.model.fault.FaultSyntaxException;
 import dev.vitrine.model.projection.snapshot.Snapshot;
+import dev.vitrine.ui.model.InvalidInput;
 
 import javafx.scene.control.Button;
 import javafx.scene.layout.Priority;
@@ -43,12 +44,15 @@ public final class CommandPage extends VBox {
             copy.setOnAction(event -> OutputPane.copy(lines));
             copy.setDisable(all.isEmpty());
         } catch (WorkloadException | FaultSyntaxException e) {
-            output.show(
-                    List.of(
-                            ConsoleLine.note(
-                                    say("These values make no command: %s.", e.getMessage()))));
-            copy.setDisable(true);
+            reject(say("These values make no command: %s.", e.getMessage()));
+        } catch (InvalidInput e) {
+            reject(String.valueOf(e.getMessage()));
         }
+    }
+
+    private void reject(String sentence) {
+        output.show(List.of(ConsoleLine.note(sentence)));
+        copy.setDisable(true);
     }
 
     /// The first commands of Kafka among these actions, or else what an operator or a program does.

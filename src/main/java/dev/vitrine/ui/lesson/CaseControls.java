@@ -5,25 +5,26 @@ import static dev.vitrine.support.text.Texts.say;
 import dev.vitrine.lesson.Diagnosis;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Phase;
+import dev.vitrine.ui.model.NumberInput;
 import dev.vitrine.ui.panel.PanelParts;
+import dev.vitrine.ui.panel.PanelStyles;
 
 import javafx.beans.Observable;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
-import javafx.scene.control.TextFormatter;
 import javafx.scene.layout.HBox;
 
 import java.util.List;
 
 /// The part of the header for a diagnosis: the number of the case, and after the answer *Why?*.
 final class CaseControls extends HBox {
-    /// The numbers up to [Diagnosis#NUMBER_MAX], and an empty field.
-    private static final String NUMBER = "([1-9]\\d{0,2})?";
+    private static final NumberInput CASES = NumberInput.ofCount(1, Diagnosis.NUMBER_MAX);
 
     private final LessonModel model;
     private final Label name = new Label();
     private final TextField number = new TextField();
+    private final Label rejection = PanelParts.label("", PanelStyles.REJECTION);
     private final Button start = new Button();
     private final Button why = new Button();
 
@@ -31,19 +32,17 @@ final class CaseControls extends HBox {
         this.model = model;
         getStyleClass().add("v-case");
         number.setId("case-number");
-        number.setTextFormatter(
-                new TextFormatter<String>(
-                        change -> change.getControlNewText().matches(NUMBER) ? change : null));
+        rejection.setId("case-refusal");
         number.setOnAction(event -> start.fire());
         start.setId("start-case");
         start.setOnAction(event -> {
             if (isOtherNumber()) {
-                actions.chooseCase(Integer.parseInt(number.getText()));
+                actions.chooseCase(CASES.read(number.getText()).intValueExact());
             }
         });
         why.setId("why-cause");
         why.setOnAction(event -> actions.showWhy());
-        getChildren().addAll(name, number, start, why);
+        getChildren().addAll(name, number, rejection, start, why);
         model.lessonProperty()
                 .subscribe(_ -> {
                     Diagnosis played = model.diagnosis().played();
@@ -64,8 +63,9 @@ final class CaseControls extends HBox {
     private boolean isOtherNumber() {
         Diagnosis played = model.diagnosis().played();
         return played != null
-                && !number.getText().isEmpty()
-                && Integer.parseInt(number.getText()) != played.number();
+                && CASES.parse(number.getText())
+                        .filter(typed -> typed.intValueExact() != played.number())
+                        .isPresent();
     }
 
     private void arrange() {
@@ -82,6 +82,8 @@ final class CaseControls extends HBox {
                 !model.diagnosis().isHidden()
                         && model.phaseProperty().get() != Phase.FAILED
                         && model.stepProperty().get() > played.faultStep();
+        rejection.setText(CASES.explanation(number.getText()));
+        PanelParts.show(rejection, CASES.parse(number.getText()).isEmpty());
         PanelParts.show(start, isOtherNumber());
         PanelParts.show(why, isAnswered && !isOtherNumber());
     }

@@ -15,6 +15,7 @@ import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Phase;
 import dev.vitrine.ui.model.LessonModel.Prompt;
 import dev.vitrine.ui.model.LessonModel.Welcome;
+import dev.vitrine.ui.model.NumberInput;
 import dev.vitrine.ui.panel.PanelParts;
 import dev.vitrine.ui.theme.LiveText;
 
@@ -26,12 +27,14 @@ import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
+import javafx.scene.control.TextFormatter;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
 import org.jspecify.annotations.Nullable;
 
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -50,8 +53,10 @@ final class LessonStrip extends Strip {
     /// get smaller.
     private static final double OUTPUT_SHARE = 0.42;
 
-    /// A valid number, and its beginnings.
-    private static final String DIGITS = "-?\\d{0,9}";
+    /// What begins like a number. A space is the key of the main button.
+    private static final String TYPABLE = "([-+−.,\\d]\\S{0,15})?";
+
+    private static final NumberInput ANSWERS = NumberInput.ofCount(Long.MIN_VALUE, Long.MAX_VALUE);
 
     private final GlossaryPanel glossary;
     private final Runnable press;
@@ -85,11 +90,12 @@ final class LessonStrip extends Strip {
         this.isNarrow = isNarrow;
         number.setId("number");
         LiveText.setPromptText(number, english("a number"));
+        number.setTextFormatter(
+                new TextFormatter<String>(
+                        change -> change.getControlNewText().matches(TYPABLE) ? change : null));
         number.textProperty()
                 .addListener((of, before, now) -> {
-                    if (!now.matches(DIGITS)) {
-                        number.setText(before);
-                    } else if (asksForNumber()) {
+                    if (asksForNumber()) {
                         model.selectedProperty().set(typed());
                     }
                 });
@@ -113,6 +119,7 @@ final class LessonStrip extends Strip {
                         model.promptProperty(),
                         model.questionProperty(),
                         model.selectedProperty(),
+                        number.textProperty(),
                         model.turnProperty(),
                         model.missingProperty(),
                         model.causeProperty(),
@@ -165,7 +172,12 @@ final class LessonStrip extends Strip {
     }
 
     private @Nullable Long typed() {
-        return number.getText().matches("-?\\d+") ? Long.valueOf(number.getText()) : null;
+        return ANSWERS.parse(number.getText()).map(BigDecimal::longValueExact).orElse(null);
+    }
+
+    /// Whether the field has more than a sign, but no whole number.
+    private boolean hasInvalidNumber() {
+        return asksForNumber() && !number.getText().matches("[-+−]?") && typed() == null;
     }
 
     private void choose(long answer) {
@@ -192,6 +204,7 @@ final class LessonStrip extends Strip {
         now.add(model.causeProperty().get());
         now.add(asked);
         now.add(isNudged(asked));
+        now.add(hasInvalidNumber());
         now.add(explainsMarks());
         now.add(model.references().outputsProperty().get());
         now.add(outputWidth());
@@ -220,11 +233,15 @@ final class LessonStrip extends Strip {
             if (!isNarrow || hadFocus) {
                 number.requestFocus();
             }
-        } else if (hadFocus && !isOnTerm) {
+        } else if (hadFocus && !isOnTerm && !isTypingNumber()) {
             // Otherwise the focus would move to some other button, and Space would press that.
             requestFocus();
         }
         setAccessibleText(spoken() + " " + main.getText() + ": " + keyHint.getText() + ".");
+    }
+
+    private boolean isTypingNumber() {
+        return asksForNumber() && number.equals(getScene().getFocusOwner());
     }
 
     @Override
@@ -314,19 +331,20 @@ final class LessonStrip extends Strip {
             parts.add(glossary.text(turn.text(), LessonStyles.QUESTION, "turn", linked));
         } else if (asked != null && asked.waits()) {
             parts.add(glossary.text(asked.text(), LessonStyles.QUESTION, "question-text", linked));
-            if (isNudged(asked)) {
-                parts.add(
-                        line(
-                                asked.choices().isEmpty()
-                                        ? say("Type a number first.")
-                                        : say(
-                                                "Choose an answer first: click it, or type its"
-                                                        + " number."),
-                                LessonStyles.TRY_HEADING,
-                                "answer-first"));
+            if (isNudged(asked) || hasInvalidNumber()) {
+                parts.add(line(howToAnswer(asked), LessonStyles.TRY_HEADING, "answer-first"));
             }
         }
         return parts;
+    }
+
+    private String howToAnswer(ShownQuestion asked) {
+        if (hasInvalidNumber()) {
+            return say("The answer is a whole number, without a unit.");
+        }
+        return asked.choices().isEmpty()
+                ? say("Type a number first.")
+                : say("Choose an answer first: click it, or type its number.");
     }
 
     private void addOutput(List<Node> parts) {

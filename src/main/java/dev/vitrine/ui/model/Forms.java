@@ -110,7 +110,7 @@ public final class Forms {
             String name,
             String topic,
             String acks,
-            int recordsPerSecond,
+            double recordsPerSecond,
             String keys,
             int recordBytes,
             String transactionalId,
@@ -124,7 +124,7 @@ public final class Forms {
                 String name,
                 String topic,
                 String acks,
-                int recordsPerSecond,
+                double recordsPerSecond,
                 String keys,
                 int recordBytes) {
             this(
@@ -158,7 +158,7 @@ public final class Forms {
                     plan.name(),
                     plan.topic(),
                     plan.acks(),
-                    (int) plan.recordsPerSecond(),
+                    plan.recordsPerSecond(),
                     String.join(", ", plan.keys()),
                     plan.recordBytes(),
                     plan.transactionalId(),

@@ -98,7 +98,10 @@ public record SettingOffer(Lesson lesson, int valuesMax) {
             throw new WorkloadException(
                     say("There is no setting “%s” here. Choose one from the list.", setting));
         }
-        List<String> values = LessonSettings.values(list);
+        List<String> values =
+                LessonSettings.values(list).stream()
+                        .map(each -> NumberInput.ofSetting(setting, each))
+                        .toList();
         if (values.size() < 2 || values.size() > valuesMax || values.contains("")) {
             throw new WorkloadException(
                     valuesMax == 2

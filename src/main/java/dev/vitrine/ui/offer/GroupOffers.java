@@ -14,6 +14,7 @@ import dev.vitrine.model.projection.snapshot.Snapshot.Lag;
 import dev.vitrine.model.projection.snapshot.Snapshot.MemberView;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.model.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.ui.model.InvalidInput;
 import dev.vitrine.ui.offer.Offer.Change;
 import dev.vitrine.ui.offer.Offer.Input;
 
@@ -84,7 +85,7 @@ record GroupOffers(Offers offers, GroupView group) {
         try {
             return new Position.Time(UtcTime.parse(text));
         } catch (WorkloadException _) {
-            throw new Offer.InvalidInput(say("Enter a time such as %s.", UtcTime.EXAMPLE));
+            throw new InvalidInput(say("Enter a time such as %s.", UtcTime.EXAMPLE));
         }
     }
 

@@ -1,10 +1,9 @@
 package dev.vitrine.ui.offer;
 
-import static dev.vitrine.support.text.Texts.say;
-
 import dev.vitrine.lesson.Action;
 import dev.vitrine.model.fault.Fault;
-import dev.vitrine.support.failure.UserFacingException;
+import dev.vitrine.ui.model.InvalidInput;
+import dev.vitrine.ui.model.NumberInput;
 
 import java.util.List;
 import java.util.function.Function;
@@ -51,26 +50,11 @@ public record Offer(String id, String text, String refusal, String note, Effect 
     public record Input(String label, String first, Function<String, Change> then)
             implements Effect {
         static Input ofNumber(String label, long min, long max, LongFunction<Change> then) {
+            NumberInput input = NumberInput.ofCount(min, max);
             return new Input(
                     label,
                     Long.toString(min),
-                    text -> {
-                        long number = text.matches("\\d{1,18}") ? Long.parseLong(text) : -1;
-                        if (number < min || number > max) {
-                            throw new InvalidInput(
-                                    say("Enter a whole number from %s to %s.", min, max));
-                        }
-                        return then.apply(number);
-                    });
-        }
-    }
-
-    /// The message is a sentence for the user.
-    public static final class InvalidInput extends UserFacingException {
-        private static final long serialVersionUID = 1;
-
-        InvalidInput(String sentence) {
-            super(sentence);
+                    text -> then.apply(input.read(text).longValueExact()));
         }
     }
 

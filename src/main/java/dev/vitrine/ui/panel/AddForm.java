@@ -6,6 +6,7 @@ import dev.vitrine.lesson.Action;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.ui.console.CommandPage;
 import dev.vitrine.ui.model.FormSetting;
+import dev.vitrine.ui.model.InvalidInput;
 import dev.vitrine.ui.theme.Fxml;
 
 import javafx.animation.PauseTransition;
@@ -175,10 +176,14 @@ public class AddForm extends VBox {
         Label text = PanelParts.label(label, PanelStyles.DETAIL_NAME);
         text.setLabelFor(field);
         rows.addRow(rows.getRowCount(), text, field);
+        if (field instanceof NumberField number) {
+            number.explainWith(label, rejection::setText);
+        }
     }
 
     /// @param check returns an error message for the entered values, if any
-    /// @param action runs when the values are valid
+    /// @param action runs when the values are valid. If it or the check reads a field with an
+    ///   invalid text, the form shows the [InvalidInput]
     final void onSubmit(Supplier<Optional<String>> check, Runnable action) {
         onPress(submit, check, action);
     }
@@ -203,10 +208,14 @@ public class AddForm extends VBox {
     /// Like [#onSubmit], for another button.
     final void onPress(Button button, Supplier<Optional<String>> check, Runnable action) {
         button.setOnAction(event -> {
-            Optional<String> wrong = check.get();
-            rejection.setText(wrong.orElse(""));
-            if (wrong.isEmpty()) {
-                action.run();
+            try {
+                Optional<String> wrong = check.get();
+                rejection.setText(wrong.orElse(""));
+                if (wrong.isEmpty()) {
+                    action.run();
+                }
+            } catch (InvalidInput e) {
+                rejection.setText(e.getMessage());
             }
         });
     }

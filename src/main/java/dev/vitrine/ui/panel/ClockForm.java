@@ -3,11 +3,13 @@ package dev.vitrine.ui.panel;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.model.fault.Fault;
+import dev.vitrine.ui.model.NumberInput.Unit;
 import dev.vitrine.ui.theme.Fxml;
 
 import javafx.fxml.FXML;
 import javafx.scene.control.Button;
 
+import java.math.BigDecimal;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 
@@ -27,7 +29,7 @@ final class ClockForm extends AddForm {
         super("clock", title, say("Set ahead"));
         Fxml.load("clock-form.fxml", this);
         arrange();
-        seconds.offer(1, (int) (Fault.SKEW_MS_MAX / SECOND_MS), SKEW_S);
+        seconds.offer(Unit.SECONDS, 0, Fault.SKEW_MS_MAX / SECOND_MS, SKEW_S);
         onSubmit(Optional::empty, () -> skew.accept(ms()));
         onPress(behind, Optional::empty, () -> skew.accept(-ms()));
         String already = say("It already shows the cluster's time.");
@@ -38,6 +40,6 @@ final class ClockForm extends AddForm {
     }
 
     long ms() {
-        return seconds.getValue() * SECOND_MS;
+        return seconds.number().multiply(BigDecimal.valueOf(SECOND_MS)).longValueExact();
     }
 }

@@ -6,6 +6,7 @@ import dev.vitrine.cluster.workload.ConsumerPlan;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.ui.model.FormSetting;
 import dev.vitrine.ui.model.Forms;
+import dev.vitrine.ui.model.NumberInput.Unit;
 import dev.vitrine.ui.theme.Fxml;
 
 import javafx.fxml.FXML;
@@ -48,7 +49,8 @@ final class ConsumerForm extends AddForm {
         assignor.offer(Forms.ASSIGNORS, first.assignor());
         isolation.offer(Forms.ISOLATIONS, first.isolation());
         commit.offer(Forms.Consumer.commits(), first.commit());
-        processing.offer(0, (int) ConsumerPlan.PROCESSING_MS_MAX, first.processingMs());
+        processing.offer(
+                Unit.MILLISECONDS, 0, ConsumerPlan.PROCESSING_MS_MAX, first.processingMs());
     }
 
     List<Action> actions() {
@@ -69,7 +71,7 @@ final class ConsumerForm extends AddForm {
                 assignor.chosen(),
                 isolation.chosen(),
                 commit.chosen(),
-                processing.getValue(),
+                processing.whole(),
                 settings.entered());
     }
 }

@@ -51,13 +51,13 @@ final class ErrorForm extends AddForm {
         error.offer(ErrorNames.ALL, EXAMPLE.error());
         error.setPrefWidth(ERROR_WIDTH);
         times.offer(1, Fault.Fail.TIMES_MAX, EXAMPLE.times());
-        onSubmit(Optional::empty, () -> action.accept(fault(times.getValue())));
+        onSubmit(Optional::empty, () -> action.accept(fault(times.whole())));
         onPress(always, Optional::empty, () -> action.accept(fault(Fault.Fail.ALWAYS)));
     }
 
     /// What the buttons would apply.
     List<Fault> faults() {
-        return List.of(fault(times.getValue()), fault(Fault.Fail.ALWAYS));
+        return List.of(fault(times.whole()), fault(Fault.Fail.ALWAYS));
     }
 
     private Fault fault(int count) {

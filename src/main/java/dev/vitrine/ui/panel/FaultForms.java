@@ -13,6 +13,7 @@ import dev.vitrine.model.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.model.projection.snapshot.Snapshot.TopicView;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.words.FrameText;
+import dev.vitrine.ui.model.NumberInput.Unit;
 import dev.vitrine.ui.model.WindowModel;
 import dev.vitrine.ui.offer.Offers;
 
@@ -74,9 +75,9 @@ public final class FaultForms {
     public void delayFrame(Held frame, Node button) {
         AddForm form = new AddForm("delay-frame", FrameText.title(frame), say("Delay"));
         NumberField ms = new NumberField();
-        ms.offer(1, Fault.DELAY_MS_MAX, FRAME_DELAY_MS);
+        ms.offer(Unit.MILLISECONDS, 1, Fault.DELAY_MS_MAX, FRAME_DELAY_MS);
         form.add("ms", say("Delay, ms"), ms);
-        ask(button, form, () -> new Fault.DelayFrame(frame.frame(), ms.getValue()));
+        ask(button, form, () -> new Fault.DelayFrame(frame.frame(), ms.whole()));
     }
 
     // ---- nodes ---------------------------------------------------------------------------------
@@ -86,9 +87,9 @@ public final class FaultForms {
         int now = node.faults().slowDiskMs();
         AddForm form = new AddForm("slow-disk", say("Disk of %s", nameOf(node)), say("Slow down"));
         NumberField ms = new NumberField();
-        ms.offer(1, Fault.DELAY_MS_MAX, now > 0 ? now : Offers.SLOW_DISK_MS);
+        ms.offer(Unit.MILLISECONDS, 1, Fault.DELAY_MS_MAX, now > 0 ? now : Offers.SLOW_DISK_MS);
         form.add("ms", say("Time per write, ms"), ms);
-        ask(button, form, () -> new Fault.SlowDisk(node.id(), ms.getValue()));
+        ask(button, form, () -> new Fault.SlowDisk(node.id(), ms.whole()));
     }
 
     /// Sets a node's clock ahead, or behind.

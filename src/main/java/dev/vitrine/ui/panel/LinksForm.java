@@ -8,6 +8,7 @@ import dev.vitrine.model.fault.Route;
 import dev.vitrine.model.projection.snapshot.FaultText;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.ui.model.NumberInput.Unit;
 import dev.vitrine.ui.model.WindowModel;
 import dev.vitrine.ui.theme.Fxml;
 import dev.vitrine.ui.theme.Styles;
@@ -71,13 +72,13 @@ final class LinksForm extends AddForm {
         from.offer(this::ends, route.from().text());
         to.offer(this::ends, route.to().text());
         api.offer(apis, route.api().isEmpty() ? ANY : route.api());
-        least.offer(0, Fault.DELAY_MS_MAX, DELAY_MS);
-        most.offer(0, Fault.DELAY_MS_MAX, DELAY_MS);
+        least.offer(Unit.MILLISECONDS, 0, Fault.DELAY_MS_MAX, DELAY_MS);
+        most.offer(Unit.MILLISECONDS, 0, Fault.DELAY_MS_MAX, DELAY_MS);
         onSubmit(this::wrongEnds, () -> action.accept(new Fault.Hold(route())));
         onPress(
                 delay,
                 this::wrongDelay,
-                () -> action.accept(new Fault.Delay(route(), least.getValue(), most.getValue())));
+                () -> action.accept(new Fault.Delay(route(), least.whole(), most.whole())));
         onPress(drop, this::wrongEnds, () -> action.accept(new Fault.Drop(route())));
         onPress(cut, this::wrongCut, () -> action.accept(cut(false)));
         onPress(cutOneWay, this::wrongCut, () -> action.accept(cut(true)));
@@ -105,7 +106,7 @@ final class LinksForm extends AddForm {
             faults.addAll(List.of(new Fault.Hold(route()), new Fault.Drop(route())));
         }
         if (wrongDelay().isEmpty()) {
-            faults.add(new Fault.Delay(route(), least.getValue(), most.getValue()));
+            faults.add(new Fault.Delay(route(), least.whole(), most.whole()));
         }
         if (wrongCut().isEmpty()) {
             faults.addAll(List.of(cut(false), cut(true)));
@@ -162,7 +163,7 @@ final class LinksForm extends AddForm {
     }
 
     private Optional<String> wrongDelay() {
-        return least.getValue() > most.getValue()
+        return least.whole() > most.whole()
                 ? Optional.of(say("The minimum delay is longer than the maximum."))
                 : wrongEnds();
     }

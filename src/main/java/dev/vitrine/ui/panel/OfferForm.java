@@ -3,6 +3,7 @@ package dev.vitrine.ui.panel;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.model.projection.snapshot.Snapshot;
+import dev.vitrine.ui.model.InvalidInput;
 import dev.vitrine.ui.offer.Offer;
 
 import javafx.scene.control.TextField;
@@ -52,7 +53,7 @@ final class OfferForm extends AddForm {
         try {
             entered();
             return Optional.empty();
-        } catch (Offer.InvalidInput e) {
+        } catch (InvalidInput e) {
             return Optional.ofNullable(e.getMessage());
         }
     }

@@ -50,7 +50,7 @@ public final class PanelParts {
     }
 
     /// Text in one line.
-    static Label label(String text, String... styles) {
+    public static Label label(String text, String... styles) {
         Label label = new Label(text);
         label.getStyleClass().addAll(styles);
         return label;

@@ -26,7 +26,7 @@ public final class PanelStyles {
     static final String STORY_LIST = "v-story-list";
     static final String STORY_TIME = "v-story-time";
     static final String FORM = "v-form";
-    static final String REJECTION = "v-refusal";
+    public static final String REJECTION = "v-refusal";
     static final String KEY = "v-key";
     static final String LARGE_KEYS = "v-large-keys";
     static final String FOLD = "v-fold";

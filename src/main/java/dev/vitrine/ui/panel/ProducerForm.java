@@ -6,6 +6,7 @@ import dev.vitrine.cluster.workload.ProducerPlan;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.ui.model.FormSetting;
 import dev.vitrine.ui.model.Forms;
+import dev.vitrine.ui.model.NumberInput.Unit;
 import dev.vitrine.ui.theme.Fxml;
 
 import javafx.fxml.FXML;
@@ -42,9 +43,9 @@ final class ProducerForm extends AddForm {
         name.setText(first.name());
         topic.offer(topics, first.topic());
         acks.offer(Forms.ACKS, first.acks());
-        rate.offer(0, Forms.RECORDS_PER_SECOND_MAX, first.recordsPerSecond());
+        rate.offer(Unit.PER_SECOND, 0, Forms.RECORDS_PER_SECOND_MAX, first.recordsPerSecond());
         keys.setText(first.keys());
-        bytes.offer(0, ProducerPlan.RECORD_BYTES_MAX, first.recordBytes());
+        bytes.offer(Unit.BYTES, 0, ProducerPlan.RECORD_BYTES_MAX, first.recordBytes());
         transactionalId.setText(first.transactionalId());
     }
 
@@ -58,9 +59,9 @@ final class ProducerForm extends AddForm {
                 name.getText().strip(),
                 topic.chosenOrFirst(topics.get()),
                 acks.chosen(),
-                rate.getValue(),
+                rate.number().doubleValue(),
                 keys.getText(),
-                bytes.getValue(),
+                bytes.whole(),
                 transactionalId.getText().strip(),
                 settings.entered());
     }

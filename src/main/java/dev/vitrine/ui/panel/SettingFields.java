@@ -3,6 +3,7 @@ package dev.vitrine.ui.panel;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.ui.model.FormSetting;
+import dev.vitrine.ui.model.NumberInput;
 
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
@@ -43,7 +44,7 @@ final class SettingFields extends GridPane {
     private Region typed(FormSetting setting, String given) {
         TextField field = new TextField(given);
         field.setPromptText(say("default"));
-        values.put(setting.name(), () -> field.getText().strip());
+        values.put(setting.name(), () -> NumberInput.ofSetting(setting.name(), field.getText()));
         return field;
     }
 

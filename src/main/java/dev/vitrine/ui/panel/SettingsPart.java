@@ -7,6 +7,7 @@ import dev.vitrine.cluster.workload.Administrator.Owner;
 import dev.vitrine.cluster.workload.Administrator.Setting;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.ui.model.Futures;
+import dev.vitrine.ui.model.NumberInput;
 import dev.vitrine.ui.model.SettingRows;
 import dev.vitrine.ui.theme.Fxml;
 import dev.vitrine.ui.theme.Styles;
@@ -167,7 +168,7 @@ final class SettingsPart extends VBox {
         Entry entry = new Entry(setting, value);
         value.setOnAction(event -> {
             entry.given = value.getText();
-            change(setting, value.getText().strip());
+            change(setting, NumberInput.ofSetting(setting.name(), value.getText()));
         });
         value.setOnKeyPressed(event -> {
             if (event.getCode() == KeyCode.ESCAPE) {

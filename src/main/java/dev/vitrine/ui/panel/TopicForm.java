@@ -31,15 +31,15 @@ final class TopicForm extends AddForm {
         inSync.offer(1, REPLICAS_MAX, first.minInSync());
         replicas.valueProperty()
                 .subscribe((_, count) ->
-                        inSync.getValueFactory().setValue(Math.min(count, inSync.getValue())));
+                        inSync.getValueFactory().setValue(count.min(inSync.getValue())));
     }
 
     Forms.Topic entered() {
         return new Forms.Topic(
                 name.getText().strip(),
-                partitions.getValue(),
-                replicas.getValue(),
-                inSync.getValue(),
+                partitions.whole(),
+                replicas.whole(),
+                inSync.whole(),
                 settings.entered());
     }
 }

@@ -207,6 +207,27 @@ final class LessonSidebarTest {
     }
 
     @Test
+    void aFractionIsExplainedAndNotTakenForAnotherNumber() {
+        Fx.on(() -> {
+            LessonSidebar panel = panel();
+            model.begin("Kill the leader", List.of("One"));
+            model.questionProperty().set(ShownQuestion.of("How many?", List.of()));
+            panel.applyCss();
+            panel.layout();
+            TextField field = (TextField) Objects.requireNonNull(panel.lookup("#number"), "field");
+            field.requestFocus();
+            List.of("1", ".", "5").forEach(field::appendText);
+
+            assertThat(model.selectedProperty().get()).isNull();
+            assertThat(field.getText()).isEqualTo("1.5");
+            assertThat(panel.getScene().getFocusOwner()).isSameAs(field);
+            assertThat(((Labeled) panel.lookup("#answer-first")).getText())
+                    .isEqualTo("The answer is a whole number, without a unit.");
+            return true;
+        });
+    }
+
+    @Test
     void numberThatWasTypedInTheOtherLayoutIsShown() {
         String shown =
                 Fx.on(() -> {

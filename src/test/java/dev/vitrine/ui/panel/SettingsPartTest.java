@@ -91,6 +91,17 @@ final class SettingsPartTest {
     }
 
     @Test
+    void aTimeMayHaveAUnit() {
+        Fx.on(() -> {
+            part.show(new Owner.Topic("orders"));
+            enter(RETENTION, "1,5 min");
+            return true;
+        });
+
+        assertThat(asked).containsExactly(RETENTION + " = 90000");
+    }
+
+    @Test
     void aRejectionStaysWhenWhatWasAskedBeforeIsDone() {
         Fx.on(() -> {
             part.show(new Owner.Topic("orders"));
