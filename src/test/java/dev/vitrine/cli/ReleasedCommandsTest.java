@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.vitrine.Released;
 import dev.vitrine.Sweep;
 import dev.vitrine.classroom.exercise.ExamplePrograms;
+import dev.vitrine.lesson.file.AnswerSheet;
 
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
@@ -51,7 +52,7 @@ final class ReleasedCommandsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"4dede6e0", "fd9cc765", "f9d43900"})
+    @ValueSource(strings = {"4dede6e0", "fd9cc765", "f9d43900", "d68d7dee"})
     void recordingHasAllItsEvents(String version) throws IOException {
         Path events = folder.resolve("events.jsonl");
 
@@ -72,6 +73,16 @@ final class ReleasedCommandsTest {
         Path two = Released.file("29b7f2f5/answers-two.json");
 
         assertThat(run("answers", one, two)).contains("How many, in all");
+    }
+
+    @Test
+    void aHandInHasItsAnswerAndItsWonPuzzle() {
+        Path file = Released.file("d68d7dee/answers.json");
+
+        assertThat(run("answers", file))
+                .contains("Answers of 1 student")
+                .containsPattern("why-kafka.*\\R\\s*1\\.3 +1 of 1");
+        assertThat(AnswerSheet.read(file).finished()).containsExactly("break-two-leaders");
     }
 
     @Test

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.Released;
 import dev.vitrine.Sweep;
+import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.file.LessonReader;
 import dev.vitrine.ui.draw.HeadlessDrawing;
 
 import org.junit.jupiter.api.AfterAll;
@@ -14,10 +16,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,6 +29,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
+
+import javax.imageio.ImageIO;
 
 /// A teacher's copies of released lessons, and own lessons for those versions, still pass `play
 /// FILE --headless --check`. `-Dlessons=epochs,racks` selects lessons.
@@ -45,7 +49,8 @@ final class ReleasedLessonsTest {
                     "fd9cc765/scenarios/epochs",
                     "fd9cc765/scenarios/unclean-election",
                     "fd9cc765/own/saved",
-                    "f9d43900/own/acks1");
+                    "f9d43900/own/acks1",
+                    "d68d7dee/own/my-cut");
 
     /// What the whole sweep also plays of older versions.
     private static final List<String> OLDER =
@@ -85,6 +90,40 @@ final class ReleasedLessonsTest {
         jsonFiles(folder, Integer.MAX_VALUE).forEach(file -> command.add(file.toString()));
 
         assertPasses(command.toArray(String[]::new));
+    }
+
+    @Test
+    void theEditedLessonHasItsStepsAndFacts() {
+        Path file = folder.resolve("d68d7dee/own/my-cut.json");
+        List<Lesson.Step> steps = LessonReader.read(file).allSteps();
+
+        assertThat(assertPasses("validate", file.toString()))
+                .contains("a lesson of 1 chapter, 4 steps and 4 facts");
+        assertThat(steps).map(step -> step.expectations().size()).containsExactly(0, 0, 2, 2);
+        assertThat(steps.getFirst().explanation()).isEqualTo("Each key has its partition.");
+    }
+
+    /// The folder has all texts, and only one of the pictures.
+    @Test
+    void keptTextsOfPicturesAreStillEqual(@TempDir Path shots) throws IOException {
+        Released.unpack("d68d7dee/shots", shots);
+        BufferedImage picture = ImageIO.read(shots.resolve("1.2-before.png").toFile());
+
+        assertThat(List.of(picture.getWidth(), picture.getHeight())).containsExactly(1_280, 800);
+        assertThat(Files.readAllLines(shots.resolve("2.3.txt")))
+                .startsWith("Vitrine picture: --language en --layout lesson")
+                .contains("The right answer: 10");
+        assertThat(
+                        assertPasses(
+                                "play",
+                                folder.resolve("d68d7dee/scenarios/first-record.json").toString(),
+                                "--headless",
+                                "--language",
+                                "en",
+                                "--compare",
+                                shots.toString(),
+                                "--text"))
+                .contains("Compared 18 texts", "no difference");
     }
 
     @TestFactory
@@ -127,11 +166,13 @@ final class ReleasedLessonsTest {
         }
     }
 
-    private static void assertPasses(String... command) {
+    /// @return what the command has printed
+    private static String assertPasses(String... command) {
+        StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         int exit =
-                VitrineCommand.run(
-                        new PrintWriter(Writer.nullWriter()), new PrintWriter(err, true), command);
+                VitrineCommand.run(new PrintWriter(out, true), new PrintWriter(err, true), command);
         assertThat(exit).as("%s %s: %s", command[0], command[1], err).isZero();
+        return out.toString();
     }
 }

@@ -10,6 +10,8 @@ import dev.vitrine.run.ClusterSetup;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.course.StartOptions;
 
+import javafx.scene.control.Label;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -88,5 +90,27 @@ final class OpeningTest {
             assertThat(open.session().cluster().clusterId()).isEqualTo("EU5SvpmAiKIQhxTk_fPI7Q");
             Await.until("the shop", () -> open.window().shown().client("shop") != null);
         }
+    }
+
+    @Test
+    void aClusterThatWasSavedWithADeadBrokerSaysThatItRunsAgain() {
+        StartOptions options =
+                StartOptions.ofRun(Released.file("d68d7dee/my.vitrine-cluster"))
+                        .with(ClusterSetup.DEFAULT.withPort(0));
+        try (OpenWindow open =
+                OpenWindow.with(
+                        options,
+                        WindowPreferences.in(folder.resolve("window.properties")),
+                        LESSONS)) {
+            Await.until(
+                    "both sentences",
+                    () ->
+                            says(open, "#news-text", "Your cluster is back.")
+                                    && says(open, "#news-more", "Broker 3 runs again."));
+        }
+    }
+
+    private static boolean says(OpenWindow open, String label, String sentence) {
+        return open.has(label) && ((Label) open.node(label)).getText().contains(sentence);
     }
 }

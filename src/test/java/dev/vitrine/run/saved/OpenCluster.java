@@ -30,8 +30,16 @@ final class OpenCluster implements AutoCloseable {
     final Admin admin;
 
     OpenCluster(Path folder, Duration later) {
+        this(folder, later, Map.of());
+    }
+
+    /// @param more settings of the brokers, besides those that the cluster has
+    OpenCluster(Path folder, Duration later, Map<String, String> more) {
         kept = KeptCluster.take(folder);
-        cluster = start(kept.plan().config().withDataDir(kept.data()), later);
+        ClusterConfig config = kept.plan().config().withDataDir(kept.data());
+        Map<String, String> settings = new TreeMap<>(config.settings());
+        settings.putAll(more);
+        cluster = start(config.withSettings(settings), later);
         cluster.awaitReady(PATIENCE);
         admin = Admin.create(client());
     }

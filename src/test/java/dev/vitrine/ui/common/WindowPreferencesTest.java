@@ -143,6 +143,23 @@ final class WindowPreferencesTest {
     }
 
     @Test
+    void aReleasedFileHasItsWonPuzzleAndItsUnfinishedLesson() throws IOException {
+        Path released = Released.file("d68d7dee/window.properties");
+        Path file = Files.copy(released, folder.resolve("window.properties"));
+        StudentWork work = WindowPreferences.in(file).work();
+
+        assertThat(work.progress("break-two-leaders").done()).isTrue();
+        assertThat(work.progress("why-kafka")).isEqualTo(new Progress(1, 3, false, 3, 6));
+        assertThat(work.answers())
+                .singleElement()
+                .returns("why-kafka", AnswerSheet.Entry::lesson)
+                .returns("1.3", AnswerSheet.Entry::step)
+                .returns(3, AnswerSheet.Entry::choice)
+                .returns(true, AnswerSheet.Entry::isRight);
+        assertThat(work.name()).isEqualTo("Student");
+    }
+
+    @Test
     void keepsTheLayoutThatTheWindowWasLeftIn() {
         Path file = folder.resolve("window.properties");
         WindowPreferences preferences = WindowPreferences.in(file);
