@@ -168,7 +168,7 @@ public final class VitrineWindow implements AutoCloseable {
                         sessions::askBeforeEnd,
                         sessions::show);
         forks = new Forks(sessions, travel, current, notifications);
-        time = new TimeActions(current, travel, commands, notifications, runFiles, forks::fork);
+        time = new TimeActions(current, travel, notifications, runFiles, forks::fork);
         timeBar = new TimeBar(time);
         films = new Films(timeBar, travel, files, commands, notifications, model, view.layout());
         FaultForms forms = new FaultForms(popovers, model, faults::apply, faults::end);

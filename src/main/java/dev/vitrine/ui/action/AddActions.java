@@ -11,9 +11,11 @@ import dev.vitrine.ui.run.CurrentSession;
 import dev.vitrine.ui.run.Undo;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 
 /// Runs what the forms for topics, producers and consumers request.
 public record AddActions(CurrentSession current, Notifications notifications)
@@ -46,26 +48,30 @@ public record AddActions(CurrentSession current, Notifications notifications)
 
     @Override
     public CompletableFuture<?> change(Forms.Producer producer) {
-        Forms.Producer before =
-                current.controls().flatMap(now -> now.producer(producer.name())).orElse(producer);
+        AtomicReference<Forms.Producer> before = new AtomicReference<>(producer);
         return current.attempt(
                 say("Change %s", producer.name()),
-                now -> now.change(producer),
+                now -> {
+                    now.producer(producer.name()).ifPresent(before::set);
+                    now.change(producer);
+                },
                 new Undo.Step(
                         say("%s has its old settings", producer.name()),
-                        now -> now.change(before)));
+                        now -> now.change(Objects.requireNonNull(before.get()))));
     }
 
     @Override
     public CompletableFuture<?> change(Forms.Consumer consumer) {
-        Forms.Consumer before =
-                current.controls().flatMap(now -> now.consumer(consumer.name())).orElse(consumer);
+        AtomicReference<Forms.Consumer> before = new AtomicReference<>(consumer);
         return current.attempt(
                 say("Change %s", consumer.name()),
-                now -> now.change(consumer),
+                now -> {
+                    now.consumer(consumer.name()).ifPresent(before::set);
+                    now.change(consumer);
+                },
                 new Undo.Step(
                         say("%s has its old settings", consumer.name()),
-                        now -> now.change(before)));
+                        now -> now.change(Objects.requireNonNull(before.get()))));
     }
 
     public void addBroker() {

@@ -26,6 +26,7 @@ public record FaultActions(CurrentSession current) {
     void apply(String name, List<Fault> faults) {
         Fault fault = faults.getFirst();
         FaultDescription description = describe(fault);
+        Before before = new Before();
         Undo.Step step;
         if (fault instanceof Fault.Restart(int node)) {
             step =
@@ -41,33 +42,46 @@ public record FaultActions(CurrentSession current) {
                                                     + " back.")
                                     : say("What was on the disk does not come back."));
         } else {
-            step = new Undo.Step(say(description.undone()), back(fault));
+            step = new Undo.Step(say(description.undone()), back(fault, before));
         }
-        current.command(name, now -> now.applyTogether(faults), step);
+        current.changeFaults(
+                name,
+                now -> {
+                    before.read(now.cluster());
+                    now.applyTogether(faults);
+                },
+                step);
     }
 
     private static FaultDescription describe(Fault fault) {
         return fault.description(node -> Message.plain(say("broker %s", node)));
     }
 
-    /// What undoes a fault that is not in effect yet.
-    private Consumer<Session> back(Fault fault) {
+    /// The cluster when a command begins. Earlier commands may still run at the click.
+    private static final class Before {
+        volatile List<Fault> faults = List.of();
+        volatile List<NodeStatus> nodes = List.of();
+
+        void read(Cluster cluster) {
+            faults = cluster.faults();
+            nodes = cluster.nodes();
+        }
+    }
+
+    /// What undoes a fault.
+    private static Consumer<Session> back(Fault fault, Before before) {
         if (fault.end() instanceof Fault.Restart restart) {
             return now -> now.apply(restart);
         }
-        List<Fault> before = current.faults();
-        if (fault instanceof Fault.OfMachine ofMachine && ofMachine.mayEndProcess()) {
-            int node = ofMachine.node();
-            boolean ran =
-                    current.controls().filter(now -> !isDown(now.cluster(), node)).isPresent();
-            return now -> {
-                restore(now, stillWanted(now, before, fault));
-                if (ran && isDown(now.cluster(), node)) {
-                    now.apply(new Fault.Restart(node));
-                }
-            };
-        }
-        return now -> restore(now, stillWanted(now, before, fault));
+        return now -> {
+            restore(now, stillWanted(now, before.faults, fault));
+            if (fault instanceof Fault.OfMachine ofMachine
+                    && ofMachine.mayEndProcess()
+                    && !isDown(before.nodes, ofMachine.node())
+                    && isDown(now.cluster().nodes(), ofMachine.node())) {
+                now.apply(new Fault.Restart(ofMachine.node()));
+            }
+        };
     }
 
     /// The faults from before an action, without the chosen errors that have run out since then.
@@ -86,8 +100,8 @@ public record FaultActions(CurrentSession current) {
                 && !Links.CLEAR.with(fail).with(ofLinks).faults().contains(fail);
     }
 
-    private static boolean isDown(Cluster cluster, int node) {
-        return cluster.nodes().stream()
+    private static boolean isDown(List<NodeStatus> nodes, int node) {
+        return nodes.stream()
                 .anyMatch(each -> each.node() == node && each.state() == NodeStatus.State.DOWN);
     }
 
@@ -97,14 +111,18 @@ public record FaultActions(CurrentSession current) {
         if (end == null) {
             return;
         }
-        List<Fault> before = current.faults();
-        List<Fault> others = before.stream().filter(each -> !each.equals(fault)).toList();
-        current.command(
+        Before before = new Before();
+        current.changeFaults(
                 say(describe(end).sentence()),
-                now -> restore(now, stillWanted(now, others, end)),
+                now -> {
+                    before.read(now.cluster());
+                    List<Fault> others =
+                            before.faults.stream().filter(each -> !each.equals(fault)).toList();
+                    restore(now, stillWanted(now, others, end));
+                },
                 new Undo.Step(
                         say(describe(end).undone()),
-                        now -> restore(now, stillWanted(now, before, end))));
+                        now -> restore(now, stillWanted(now, before.faults, end))));
     }
 
     /// Ends the faults in effect that are not wanted, and applies those wanted that are missing.

@@ -5,7 +5,6 @@ import static dev.vitrine.support.text.Texts.say;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.model.fault.TimeCommand;
 import dev.vitrine.model.fault.TimeCommand.Goal;
-import dev.vitrine.ui.common.Commands;
 import dev.vitrine.ui.common.Notifications;
 import dev.vitrine.ui.panel.TimeBar;
 import dev.vitrine.ui.run.CurrentSession;
@@ -13,11 +12,13 @@ import dev.vitrine.ui.run.RunFiles;
 import dev.vitrine.ui.run.Session;
 import dev.vitrine.ui.run.TimeTravel;
 
+import javafx.application.Platform;
+
 /// Runs what the time bar and its keys request.
 public final class TimeActions implements TimeBar.Actions {
     private final CurrentSession current;
     private final TimeTravel travel;
-    private final Commands commands;
+
     private final Notifications notifications;
     private final RunFiles files;
     private final Runnable fork;
@@ -26,13 +27,12 @@ public final class TimeActions implements TimeBar.Actions {
     public TimeActions(
             CurrentSession current,
             TimeTravel travel,
-            Commands commands,
             Notifications notifications,
             RunFiles files,
             Runnable fork) {
         this.current = current;
         this.travel = travel;
-        this.commands = commands;
+
         this.notifications = notifications;
         this.files = files;
         this.fork = fork;
@@ -44,7 +44,7 @@ public final class TimeActions implements TimeBar.Actions {
             travel.player().toggle();
             return;
         }
-        current.command(now ->
+        current.controlTime(now ->
                 now.perform(
                         Action.of(
                                 now.cluster().clock().isPaused()
@@ -54,31 +54,30 @@ public final class TimeActions implements TimeBar.Actions {
 
     @Override
     public void step() {
-        current.whenReady(this::step);
+        current.controlTime(this::step);
     }
 
+    /// Runs in the background.
     private void step(Session now) {
         if (!now.cluster().clock().isPaused()) {
-            notifications.info(say("You can only step while time is paused. Press Space first."));
-            return;
+            tell(say("You can only step while time is paused. Press Space first."));
+        } else if (!now.cluster().step()) {
+            tell(say("There is no pending event to step to."));
         }
-        commands.ask(
-                () -> now.cluster().step(),
-                happened -> {
-                    if (!happened) {
-                        notifications.info(say("There is no pending event to step to."));
-                    }
-                });
+    }
+
+    private void tell(String sentence) {
+        Platform.runLater(() -> notifications.info(sentence));
     }
 
     @Override
     public void runTo(Goal goal) {
-        current.command(now -> now.perform(Action.of(new TimeCommand.RunTo(goal))));
+        current.controlTime(now -> now.perform(Action.of(new TimeCommand.RunTo(goal))));
     }
 
     @Override
     public void slowDownTo(int slowdown) {
-        current.command(now -> now.perform(Action.of(new TimeCommand.SlowDown(slowdown))));
+        current.controlTime(now -> now.perform(Action.of(new TimeCommand.SlowDown(slowdown))));
     }
 
     @Override

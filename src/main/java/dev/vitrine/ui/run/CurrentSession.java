@@ -11,33 +11,47 @@ import dev.vitrine.run.action.UserRequest;
 import dev.vitrine.ui.common.Commands;
 import dev.vitrine.ui.common.Notifications;
 import dev.vitrine.ui.model.Futures;
+import dev.vitrine.ui.run.CommandQueue.Order;
 import dev.vitrine.ui.view.ledger.LedgerPort;
 import dev.vitrine.ui.view.logs.LogPort;
 
+import javafx.application.Platform;
 import javafx.beans.property.ReadOnlyObjectProperty;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/// The window's access to the current session. Slow work runs in the background. All methods are
-/// for the JavaFX thread.
+/// The window's access to the current session. The user's commands run in the background, in the
+/// order of one [CommandQueue]. All methods are for the JavaFX thread.
 public final class CurrentSession {
     private final Commands commands;
     private final Notifications notifications;
     private final TimeTravel travel;
     private final Undo undo = new Undo();
-    private @Nullable Session session;
+    private final CommandQueue queue;
+
+    /// Commands read it in the background.
+    private volatile @Nullable Session session;
 
     public CurrentSession(Commands commands, Notifications notifications, TimeTravel travel) {
         this.commands = commands;
         this.notifications = notifications;
         this.travel = travel;
+        queue =
+                new CommandQueue(
+                        CompletableFuture.delayedExecutor(
+                                CommandQueue.SLOW_MS, TimeUnit.MILLISECONDS, Platform::runLater),
+                        () ->
+                                notifications.info(
+                                        say("Your action waits until the one before has ended.")));
     }
 
     /// The running session, whatever moment is shown. Null while a cluster starts, and for a run
@@ -54,16 +68,29 @@ public final class CurrentSession {
 
     public void replace(@Nullable Session next) {
         session = next;
+        queue.cancel();
         undo.forget();
     }
 
     /// Runs a command, and shows why if that fails or is not possible now.
     public void command(Consumer<Session> action) {
-        whenReady(now -> commands.run(() -> request(action, now)));
+        showFailure(attempt(action));
     }
 
-    private static void request(Consumer<Session> command, Session on) {
-        UserRequest.run(() -> command.accept(on));
+    /// The same for a command that controls the time. It may pass a slow command.
+    public void controlTime(Consumer<Session> action) {
+        showFailure(attempt(Order.PASSES_SLOW, action));
+    }
+
+    /// A user who has left a cluster has no use for its failures.
+    private void showFailure(CompletableFuture<?> of) {
+        Futures.whenDone(
+                of,
+                (_, failure) -> {
+                    if (failure != null && !(failure instanceof CancellationException)) {
+                        notifications.error(String.valueOf(failure.getMessage()));
+                    }
+                });
     }
 
     /// Passes on the session at once if it accepts commands now. Otherwise shows the reason.
@@ -96,13 +123,14 @@ public final class CurrentSession {
 
     /// Runs a command that can be undone, and shows a failure.
     public void command(String name, Consumer<Session> action, Undo.Step back) {
-        Futures.whenDone(
-                attempt(name, action, back),
-                (on, failure) -> {
-                    if (failure != null) {
-                        notifications.error(String.valueOf(failure.getMessage()));
-                    }
-                });
+        showFailure(attempt(name, action, back));
+    }
+
+    /// The same for a fault or a repair. It may pass a slow command.
+    public void changeFaults(String name, Consumer<Session> action, Undo.Step back) {
+        CompletableFuture<Session> done = attempt(Order.PASSES_SLOW, action);
+        undo.push(name, done, back);
+        showFailure(done);
     }
 
     /// Runs a command that can be undone.
@@ -119,13 +147,29 @@ public final class CurrentSession {
     ///
     /// @return completes on the JavaFX thread; the message of a failure is a sentence
     public CompletableFuture<Session> attempt(Consumer<Session> action) {
+        return attempt(Order.STRICT, action);
+    }
+
+    private CompletableFuture<Session> attempt(Order order, Consumer<Session> action) {
         Session now = ready().orElse(null);
         if (now == null) {
             return CompletableFuture.failedFuture(new CompletionException(rejection(), null));
         }
+        return queue.add(
+                order, () -> inBackground(now, () -> UserRequest.run(() -> action.accept(now))));
+    }
+
+    private CompletableFuture<Session> inBackground(Session on, Runnable request) {
         return commands.ask(() -> {
-            request(action, now);
-            return now;
+            try {
+                request.run();
+            } catch (RuntimeException e) {
+                // A cluster that closes fails its commands in many ways, and none is a bug.
+                if (on == session) {
+                    throw e;
+                }
+            }
+            return on;
         });
     }
 
@@ -138,26 +182,44 @@ public final class CurrentSession {
         return undo.newestProperty();
     }
 
-    /// Undoes the last action.
+    /// Undoes the last action, when the commands before have ended.
     public void undo() {
-        whenReady(_ -> {
-            if (!undo.take(this::takeBack)) {
-                notifications.info(say("There is nothing to undo."));
-            }
-        });
+        whenReady(now ->
+                undo.press()
+                        .ifPresentOrElse(
+                                press -> undo(now, press),
+                                () -> notifications.info(say("There is nothing to undo."))));
     }
 
-    private void takeBack(Session on, Undo.Step step) {
-        Consumer<Session> back = step.back();
-        if (back == null) {
+    private void undo(Session on, Undo.Press press) {
+        CompletableFuture<Session> done = queue.add(Order.STRICT, () -> takeBack(on, press));
+        Futures.whenDone(
+                done,
+                (_, failure) -> {
+                    if (failure == null) {
+                        press.step().ifPresent(step -> confirm(press, step));
+                    } else if (on != session || on.cluster().clock().isPaused()) {
+                        press.refuse();
+                    } else {
+                        press.fail(String.valueOf(failure.getMessage()));
+                    }
+                });
+        showFailure(done);
+    }
+
+    private CompletableFuture<Session> takeBack(Session on, Undo.Press press) {
+        Consumer<Session> back = press.step().map(Undo.Step::back).orElse(null);
+        return back == null
+                ? CompletableFuture.completedFuture(on)
+                : inBackground(on, () -> UserRequest.undo(() -> back.accept(on)));
+    }
+
+    private void confirm(Undo.Press press, Undo.Step step) {
+        press.succeed();
+        if (step.back() == null) {
             notifications.report(say("Your last action cannot be undone. %s", step.text()));
-        } else if (on == session) {
-            commands.ask(
-                    () -> {
-                        UserRequest.undo(() -> back.accept(on));
-                        return step.text();
-                    },
-                    text -> notifications.info(say("Undone: %s.", text)));
+        } else {
+            notifications.info(say("Undone: %s.", step.text()));
         }
     }
 

@@ -5,6 +5,6 @@
 /// 2. [TimeTravel] decides which moment is shown, and [Branches] keeps the runs that were forked.
 /// 3. [ShownLogs] and [ShownLedger] read that moment for the views.
 /// 4. [Session] controls a live run, [SessionSwitch] keeps one at a time, and [CurrentSession] runs
-///    commands on it.
+///    commands on it, in the order of a [CommandQueue]. [Undo] lists them.
 /// 5. [RunFiles] saves and opens runs.
 package dev.vitrine.ui.run;

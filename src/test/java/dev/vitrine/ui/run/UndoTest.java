@@ -4,14 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/// Steps are taken back in the order in which they were asked for, whatever is done first.
+/// Each press undoes one action, the newest first. An action stays until it has been undone.
 final class UndoTest {
     private final Undo undo = new Undo();
-    private final List<String> takenBack = new ArrayList<>();
 
     private CompletableFuture<Session> push(String text) {
         CompletableFuture<Session> done = new CompletableFuture<>();
@@ -19,30 +17,76 @@ final class UndoTest {
         return done;
     }
 
-    private boolean takesBack() {
-        return undo.take((_, step) -> takenBack.add(step.text()));
+    private static Optional<String> text(Undo.Press press) {
+        return press.step().map(Undo.Step::text);
+    }
+
+    private String newest() {
+        return undo.newestProperty().get().name();
     }
 
     @Test
-    void whatIsUnderWayIsTakenBackWhenItIsDone() {
-        CompletableFuture<Session> first = push("first");
-        CompletableFuture<Session> second = push("second");
-        first.complete(null);
-        assertThat(takesBack()).isTrue();
-        assertThat(takenBack).isEmpty();
-        second.complete(null);
-        assertThat(takenBack).containsExactly("second");
-        assertThat(takesBack()).isTrue();
-        assertThat(takenBack).containsExactly("second", "first");
-        assertThat(takesBack()).isFalse();
+    void quickPressesTakeOneActionEach() {
+        push("first");
+        push("second");
+        Undo.Press one = undo.press().orElseThrow();
+        Undo.Press two = undo.press().orElseThrow();
+
+        assertThat(undo.press()).isEmpty();
+        assertThat(text(one)).contains("second");
+        assertThat(newest()).isEqualTo("second");
+        one.succeed();
+        assertThat(text(two)).contains("first");
+        two.succeed();
+        assertThat(undo.newestProperty().get()).isEqualTo(Undo.Newest.NONE);
+    }
+
+    @Test
+    void aRefusedUndoStaysAndStopsThePressesAfterIt() {
+        push("first");
+        push("second");
+        Undo.Press one = undo.press().orElseThrow();
+        Undo.Press two = undo.press().orElseThrow();
+
+        one.refuse();
+
+        assertThat(text(two)).isEmpty();
+        assertThat(newest()).isEqualTo("second");
+        assertThat(undo.press().flatMap(UndoTest::text)).contains("second");
     }
 
     @Test
     void whatFailedIsNotTakenBack() {
         push("first").complete(null);
         push("second").completeExceptionally(new IllegalStateException("It did not work."));
-        assertThat(takesBack()).isTrue();
-        assertThat(takenBack).containsExactly("first");
+
+        assertThat(undo.press().flatMap(UndoTest::text)).contains("first");
+    }
+
+    @Test
+    void aPressForAnActionThatFailsLaterTakesNoOtherBack() {
+        push("first").complete(null);
+        CompletableFuture<Session> second = push("second");
+        Undo.Press press = undo.press().orElseThrow();
+
+        second.completeExceptionally(new IllegalStateException("It did not work."));
+
+        assertThat(text(press)).isEmpty();
+        assertThat(newest()).isEqualTo("first");
+    }
+
+    @Test
+    void anUndoThatFailsAgainAndAgainDoesNotHideTheEarlierActions() {
+        push("first");
+        push("second");
+        for (int i = 0; i < Undo.FAILURES_MAX; i++) {
+            assertThat(undo.newestProperty().get()).isEqualTo(new Undo.Newest("second", true));
+            undo.press().orElseThrow().fail("There is no such topic.");
+        }
+
+        assertThat(undo.newestProperty().get()).isEqualTo(new Undo.Newest("second", false));
+        assertThat(undo.press().flatMap(UndoTest::text)).contains("There is no such topic.");
+        assertThat(undo.press().flatMap(UndoTest::text)).contains("first");
     }
 
     @Test
