@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// Fails the test during which an error is reported or uncaught, on any thread. An error between
 /// two tests fails the second. JUnit finds this class as a service.
@@ -32,6 +33,11 @@ public final class UnexpectedErrors
     /// The running test must have an error with this text in its class name or message.
     public static synchronized void expect(String text) {
         expected.put(text, false);
+    }
+
+    /// The first error of the running test, for a test that adds what led to it.
+    public static synchronized Optional<AssertionError> first() {
+        return kept.stream().findFirst();
     }
 
     @Override

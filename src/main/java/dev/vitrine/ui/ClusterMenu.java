@@ -3,6 +3,8 @@ package dev.vitrine.ui;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.run.saved.KeptClusters;
+import dev.vitrine.ui.course.FreePlay;
+import dev.vitrine.ui.course.LessonList;
 import dev.vitrine.ui.course.Lessons;
 import dev.vitrine.ui.course.MyClusters;
 import dev.vitrine.ui.model.Catalogue;
@@ -40,12 +42,19 @@ final class ClusterMenu {
     @FXML private MenuItem timings;
     private final MyClusters clusters;
     private final Lessons lessons;
+    private final FreePlay freePlay;
 
-    ClusterMenu(MyClusters clusters, Overlays overlays, Lessons lessons) {
+    ClusterMenu(
+            MyClusters clusters,
+            Overlays overlays,
+            Lessons lessons,
+            LessonList list,
+            FreePlay freePlay) {
         this.clusters = clusters;
         Fxml.load("cluster-menu.fxml", this);
         this.lessons = lessons;
-        lessons.catalogueProperty().subscribe(this::listPuzzles);
+        this.freePlay = freePlay;
+        list.catalogueProperty().subscribe(this::listPuzzles);
         fresh.getItems().setAll(startingPoints());
         save.setOnAction(_ -> clusters.save());
         open.setOnAction(_ -> clusters.open());
@@ -110,7 +119,7 @@ final class ClusterMenu {
                     MenuItem item = new MenuItem();
                     LiveText.keep(item.textProperty(), each::title);
                     item.setId("new-cluster-" + each.id());
-                    item.setOnAction(_ -> lessons.newCluster(each, () -> {}));
+                    item.setOnAction(_ -> freePlay.start(each, () -> {}));
                     return item;
                 })
                 .toList();

@@ -6,8 +6,11 @@ import dev.vitrine.lesson.search.SearchIndex;
 import dev.vitrine.picture.CardPicture;
 import dev.vitrine.ui.catalogue.CoursePage;
 import dev.vitrine.ui.course.CardPictures;
-import dev.vitrine.ui.course.LessonLayout;
+import dev.vitrine.ui.course.FreePlay;
+import dev.vitrine.ui.course.LessonList;
 import dev.vitrine.ui.course.Lessons;
+import dev.vitrine.ui.course.Mode;
+import dev.vitrine.ui.course.StudentProgress;
 import dev.vitrine.ui.course.UserLessons;
 
 import java.nio.file.Path;
@@ -18,11 +21,12 @@ import java.util.function.Consumer;
 /// Runs what the page of the course requests.
 record CourseActions(
         Lessons lessons,
+        LessonList list,
+        StudentProgress progress,
+        FreePlay freePlay,
         UserLessons own,
         CardPictures pictures,
-        LessonLayout layout,
         CourseSwitch course,
-        FullPage page,
         EditorSwitch editor)
         implements CoursePage.Actions {
     @Override
@@ -42,7 +46,7 @@ record CourseActions(
 
     @Override
     public void index(Consumer<SearchIndex<Path>> then) {
-        lessons.index(then);
+        list.index(then);
     }
 
     @Override
@@ -62,24 +66,20 @@ record CourseActions(
 
     @Override
     public boolean isOwnCourse() {
-        return !lessons.library().courseId().isEmpty();
+        return !list.library().courseId().isEmpty();
     }
 
     @Override
     public void closeCourse() {
-        switchTo(lessons.library().withoutCourse());
+        switchTo(list.library().withoutCourse());
     }
 
     /// Ends the current lesson or exercise, because it belongs to the course before.
     private void switchTo(LessonLibrary other) {
-        if (lessons.isPlaying()) {
-            lessons.leaveAfter(() -> {
-                layout.explore();
-                lessons.setCourse(other);
-            });
+        if (freePlay.modes().current() instanceof Mode.Welcome) {
+            list.setCourse(other);
         } else {
-            page.leave();
-            lessons.setCourse(other);
+            freePlay.explore(() -> list.setCourse(other));
         }
     }
 
@@ -100,16 +100,12 @@ record CourseActions(
 
     @Override
     public void explore() {
-        page.leave();
-        lessons.exploreFreely(() -> {
-            layout.explore();
-            course.hide();
-        });
+        freePlay.explore(course::hide);
     }
 
     @Override
     public List<AnswerSheet.Entry> answers() {
-        return lessons.firstAnswers();
+        return progress.firstAnswers();
     }
 
     @Override
@@ -124,7 +120,7 @@ record CourseActions(
 
     @Override
     public boolean canEdit(Path lesson) {
-        return lessons.canEdit(lesson);
+        return list.canEdit(lesson);
     }
 
     @Override

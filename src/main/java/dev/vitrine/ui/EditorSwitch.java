@@ -4,27 +4,33 @@ import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.edit.EditedFile;
+import dev.vitrine.lesson.edit.LessonDocument;
 import dev.vitrine.support.failure.UserFacingException;
 import dev.vitrine.ui.common.Appearance;
 import dev.vitrine.ui.common.Notifications;
+import dev.vitrine.ui.common.UnsavedWork;
+import dev.vitrine.ui.course.Mode;
 import dev.vitrine.ui.course.UserLessons;
 import dev.vitrine.ui.edit.EditorPage;
 import dev.vitrine.ui.edit.Sharing;
+import dev.vitrine.ui.run.Session;
 
 import org.jspecify.annotations.Nullable;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
 /// Opens the editor, and leads from there to the lesson or to free play, and back. On the JavaFX
 /// thread.
-final class EditorSwitch implements EditorPage.Actions {
+final class EditorSwitch implements EditorPage.Actions, UnsavedWork.Source {
     private final FullPage.Parts parts;
     private final FullPage place;
     private final UserLessons own;
     private final Sharing sharing;
     private final Notifications notifications;
+    private final UnsavedNotice unsaved;
     private Appearance.@Nullable Style style;
 
     /// It stays while its lesson is played, so that changes can still be undone. Null for none.
@@ -41,12 +47,14 @@ final class EditorSwitch implements EditorPage.Actions {
             FullPage place,
             UserLessons own,
             Sharing sharing,
-            Notifications notifications) {
+            Notifications notifications,
+            UnsavedNotice unsaved) {
         this.parts = parts;
         this.place = place;
         this.own = own;
         this.sharing = sharing;
         this.notifications = notifications;
+        this.unsaved = unsaved;
     }
 
     void applyTheme(Appearance.Style now) {
@@ -57,40 +65,46 @@ final class EditorSwitch implements EditorPage.Actions {
     }
 
     void open(Path file) {
-        parts.sessions()
-                .askBeforeEnd(() -> {
-                    // A message would cover the fields. The page says that its file is saved.
-                    notifications.begin("");
-                    try {
-                        show(
-                                page != null && page.file().equals(file)
-                                        ? page
-                                        : create(new EditedFile(file)));
-                    } catch (UserFacingException e) {
-                        notifications.failed(e);
-                    }
-                });
-    }
-
-    /// Opens a file that has just been written.
-    void openNew(Path file) {
         if (page != null && page.file().equals(file)) {
-            close();
+            parts.modes()
+                    .askBeforeEnd(() -> {
+                        notifications.begin("");
+                        enter(file);
+                    });
+        } else {
+            openNew(file);
         }
-        open(file);
     }
 
-    private EditorPage create(EditedFile file) {
-        close();
-        EditorPage created = new EditorPage(file, this, sharing);
-        Optional.ofNullable(style).ifPresent(created::applyTheme);
-        page = created;
-        listed = created.lesson();
-        return created;
+    /// Reads the file, also if the editor has it already. The new page replaces the old one.
+    void openNew(Path file) {
+        unsaved.askBeforeLosing(
+                new UnsavedWork(List.of(this)), () -> parts.modes().askBeforeEnd(() -> read(file)));
     }
 
-    private void show(EditorPage shown) {
-        parts.lessons().forgetLesson();
+    private void read(Path file) {
+        try {
+            EditedFile read = new EditedFile(file);
+            // A message would cover the fields. The page says that its file is saved.
+            notifications.begin("");
+            close();
+            EditorPage created = new EditorPage(read, this, sharing);
+            Optional.ofNullable(style).ifPresent(created::applyTheme);
+            page = created;
+            listed = created.lesson();
+            enter(file);
+        } catch (UserFacingException e) {
+            notifications.failed(e);
+        }
+    }
+
+    private void enter(Path file) {
+        parts.modes().enterNow(new Mode.Editor(file), () -> {});
+    }
+
+    /// Begins the mode of the editor.
+    void show() {
+        EditorPage shown = Objects.requireNonNull(page);
         var _ = place.show(shown);
         shown.enter();
     }
@@ -111,7 +125,7 @@ final class EditorSwitch implements EditorPage.Actions {
     public void recordMore(Lesson lesson) {
         EditorPage edited = Objects.requireNonNull(page);
         place.showPanels(say("Back to the editor"));
-        back = () -> show(edited);
+        back = () -> enter(edited.file());
         parts.sessions()
                 .playFreelyAfter(
                         lesson,
@@ -126,13 +140,23 @@ final class EditorSwitch implements EditorPage.Actions {
                                             own.extend(
                                                     lesson,
                                                     start,
-                                                    longer -> {
-                                                        if (longer.steps() > lesson.steps()) {
-                                                            edited.addStepsOf(longer);
-                                                        }
-                                                        show(edited);
-                                                    });
+                                                    longer -> addSteps(edited, lesson, longer));
                         });
+    }
+
+    /// Trying the new steps takes a while, and the user may have left the editor meanwhile.
+    @SuppressWarnings("ReferenceEquality") // A page has no value to compare.
+    private void addSteps(EditorPage edited, Lesson lesson, Lesson longer) {
+        if (edited != page) {
+            notifications.report(say("The editor has another lesson now, so no steps are added."));
+            return;
+        }
+        if (longer.steps() > lesson.steps()) {
+            edited.addStepsOf(longer);
+        }
+        if (parts.modes().current() instanceof Mode.Editor) {
+            enter(edited.file());
+        }
     }
 
     /// @return false unless more steps are being recorded
@@ -144,7 +168,7 @@ final class EditorSwitch implements EditorPage.Actions {
         return now != null;
     }
 
-    /// The window shows something else.
+    /// Ends the mode of the editor.
     void leave() {
         back = null;
         place.hide();
@@ -158,11 +182,34 @@ final class EditorSwitch implements EditorPage.Actions {
         }
     }
 
+    @Override
+    public Optional<String> failure() {
+        return Optional.ofNullable(page)
+                .flatMap(EditorPage::whyNotSaved)
+                .map(why ->
+                        say(
+                                "Your changes to the lesson are only in the editor. %s",
+                                Session.sentence(why)));
+    }
+
+    @Override
+    public void save() {
+        if (page != null) {
+            page.save();
+        }
+    }
+
+    @Override
+    public UnsavedWork.Copy copy() {
+        LessonDocument document = Objects.requireNonNull(page).document();
+        return folder -> List.of(EditedFile.writeCopy(document, folder));
+    }
+
     /// A new list replaces the cards, and closes their menus.
     private void listIfChanged() {
         if (page != null && !page.lesson().equals(listed)) {
             listed = page.lesson();
-            parts.lessons().list();
+            parts.list().list();
         }
     }
 }

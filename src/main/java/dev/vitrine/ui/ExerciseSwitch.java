@@ -8,6 +8,8 @@ import dev.vitrine.ui.common.Appearance;
 import dev.vitrine.ui.common.Commands;
 import dev.vitrine.ui.common.FilePrompt;
 import dev.vitrine.ui.common.WindowPreferences;
+import dev.vitrine.ui.course.ProgressEvent;
+import dev.vitrine.ui.course.StudentProgress;
 import dev.vitrine.ui.exercise.ExercisePage;
 
 import org.jspecify.annotations.Nullable;
@@ -22,6 +24,7 @@ final class ExerciseSwitch implements ExercisePage.Actions {
     private final FilePrompt files;
     private final Commands commands;
     private final FullPage place;
+    private final StudentProgress progress;
     private Appearance.@Nullable Style style;
     private @Nullable Open open;
     private volatile Runnable clusterEnd = () -> {};
@@ -33,12 +36,14 @@ final class ExerciseSwitch implements ExercisePage.Actions {
             WindowPreferences preferences,
             FilePrompt files,
             Commands commands,
-            FullPage place) {
+            FullPage place,
+            StudentProgress progress) {
         this.parts = parts;
         this.preferences = preferences;
         this.files = files;
         this.commands = commands;
         this.place = place;
+        this.progress = progress;
     }
 
     void applyTheme(Appearance.Style now) {
@@ -48,11 +53,10 @@ final class ExerciseSwitch implements ExercisePage.Actions {
         }
     }
 
-    /// Opens an exercise, and ends the window's cluster. Nothing runs until the student says so.
+    /// Begins the mode of an exercise, and ends the window's cluster. Nothing runs until the
+    /// student says so.
     void open(Path file, Lesson lesson) {
-        close();
-        ExercisePage.Source source =
-                new ExercisePage.Source(lesson, file, parts.lessons().name(file));
+        ExercisePage.Source source = new ExercisePage.Source(lesson, file, parts.list().name(file));
         ExercisePage page = new ExercisePage(source, this, preferences, files, commands);
         page.kafkaPortProperty().subscribe((was, now) -> choosePort(now));
         if (style != null) {
@@ -125,8 +129,11 @@ final class ExerciseSwitch implements ExercisePage.Actions {
     @Override
     public void onTested(int passed) {
         if (open != null) {
-            parts.lessons()
-                    .keepTests(open.source.file(), passed, open.source.lesson().chapters().size());
+            progress.store(
+                    new ProgressEvent(
+                            open.source.file(),
+                            open.source.lesson(),
+                            new ProgressEvent.Tested(passed)));
         }
     }
 

@@ -3,7 +3,9 @@ package dev.vitrine.ui;
 import dev.vitrine.ui.common.Notifications;
 import dev.vitrine.ui.course.ClusterChoice;
 import dev.vitrine.ui.course.LessonLayout;
+import dev.vitrine.ui.course.LessonList;
 import dev.vitrine.ui.course.Lessons;
+import dev.vitrine.ui.course.Modes;
 import dev.vitrine.ui.course.Sessions;
 import dev.vitrine.ui.run.TimeTravel;
 
@@ -20,6 +22,8 @@ final class FullPage {
             LessonLayout layout,
             CourseSwitch course,
             Lessons lessons,
+            LessonList list,
+            Modes modes,
             Sessions sessions,
             ClusterChoice choice,
             TimeTravel travel) {}
@@ -67,14 +71,5 @@ final class FullPage {
         hide();
         parts.layout.explore();
         parts.bar.backToLesson("‹ " + back);
-    }
-
-    /// Leaves a shown page for free play.
-    void leave() {
-        if (isShown()) {
-            hide();
-            parts.layout.explore();
-            parts.lessons.leave();
-        }
     }
 }

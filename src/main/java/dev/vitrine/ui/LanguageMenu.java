@@ -3,6 +3,7 @@ package dev.vitrine.ui;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.ui.course.LessonLayout;
+import dev.vitrine.ui.course.LessonList;
 import dev.vitrine.ui.course.Lessons;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.panel.PanelIcon;
@@ -16,13 +17,13 @@ import java.util.List;
 import java.util.Locale;
 
 /// The menu of the languages. Each has its own name, so that a user finds it in any other.
-record LanguageMenu(LessonModel model, Lessons lessons, LessonLayout layout) {
+record LanguageMenu(LessonModel model, Lessons lessons, LessonList list, LessonLayout layout) {
     void fill(MenuButton button) {
         button.getStyleClass().add("v-add");
         button.setGraphic(PanelIcon.LANGUAGE.node());
         model.languageProperty().subscribe(now -> update(button));
         // A teacher's course may have more languages.
-        lessons.catalogueProperty()
+        list.catalogueProperty()
                 .subscribe((before, now) -> {
                     if (before == null) {
                         update(button);
@@ -31,7 +32,7 @@ record LanguageMenu(LessonModel model, Lessons lessons, LessonLayout layout) {
     }
 
     private void update(MenuButton button) {
-        List<String> languages = lessons.library().languages();
+        List<String> languages = list.library().languages();
         if (!languages.equals(button.getItems().stream().map(MenuItem::getUserData).toList())) {
             ToggleGroup group = new ToggleGroup();
             button.getItems().clear();
@@ -47,19 +48,19 @@ record LanguageMenu(LessonModel model, Lessons lessons, LessonLayout layout) {
         for (MenuItem each : button.getItems()) {
             ((RadioMenuItem) each).setSelected(isChosen((String) each.getUserData()));
         }
-        button.setText(name(lessons.library().language()));
+        button.setText(name(list.library().language()));
         button.setAccessibleText(say("Language: %s", button.getText()));
     }
 
     private boolean isChosen(String language) {
-        return language.equals(lessons.library().language());
+        return language.equals(list.library().language());
     }
 
     private void choose(String language) {
         if (isChosen(language)) {
             return;
         }
-        lessons.setLanguage(language);
+        list.setLanguage(language);
         // The texts of a lesson are translated when it starts.
         if (model.welcomeProperty().get() != null && layout.isShown()) {
             lessons.goTo(1, 1);

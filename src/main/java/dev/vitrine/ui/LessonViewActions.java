@@ -9,8 +9,11 @@ import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.model.projection.news.Headline;
 import dev.vitrine.support.output.OutputKind;
 import dev.vitrine.ui.course.Challenges;
+import dev.vitrine.ui.course.FreePlay;
 import dev.vitrine.ui.course.LessonLayout;
+import dev.vitrine.ui.course.LessonList;
 import dev.vitrine.ui.course.Lessons;
+import dev.vitrine.ui.course.StudentProgress;
 import dev.vitrine.ui.export.TextExport;
 import dev.vitrine.ui.lesson.LessonView;
 import dev.vitrine.ui.model.Catalogue.Entry;
@@ -32,6 +35,9 @@ import java.util.function.Supplier;
 /// @param layout gives the layout of the lesson view, which is created after these actions
 record LessonViewActions(
         Lessons lessons,
+        LessonList list,
+        StudentProgress progress,
+        FreePlay freePlay,
         Challenges challenges,
         Comparisons comparisons,
         ViewTabs tabs,
@@ -101,7 +107,7 @@ record LessonViewActions(
 
     @Override
     public Optional<Entry> find(String id) {
-        return Optional.ofNullable(lessons.catalogueProperty().get()).flatMap(all -> all.find(id));
+        return Optional.ofNullable(list.catalogueProperty().get()).flatMap(all -> all.find(id));
     }
 
     @Override
@@ -112,31 +118,31 @@ record LessonViewActions(
     @Override
     public void saveAnswers(String name) {
         OffsetDateTime now = OffsetDateTime.now(ZoneId.systemDefault()).withNano(0);
-        AnswerSheet sheet = lessons.sheet().signed(name, now);
+        AnswerSheet sheet = progress.sheet().signed(name, now);
         if (exports.save(
                 OutputKind.ANSWERS, say("Answers"), AnswerSheet.fileName(name), sheet.write())) {
-            lessons.work().saved(sheet);
+            list.work().saved(sheet);
         }
     }
 
     @Override
     public AnswerSheet sheet() {
-        return lessons.sheet();
+        return progress.sheet();
     }
 
     @Override
     public boolean isWorkSaved() {
-        return lessons.work().isSaved(lessons.sheet());
+        return list.work().isSaved(progress.sheet());
     }
 
     @Override
     public List<AnswerSheet.Entry> firstAnswers() {
-        return lessons.firstAnswers();
+        return progress.firstAnswers();
     }
 
     @Override
     public void forgetAnswers(boolean keepsRun) {
-        lessons.forgetAnswers(keepsRun);
+        lessons.changeStudent(keepsRun);
     }
 
     @Override
@@ -151,10 +157,10 @@ record LessonViewActions(
 
     @Override
     public void explore() {
-        if (lessons.isPlaying()) {
+        if (lessons.playing().isPresent()) {
             layout.get().explore();
         } else {
-            lessons.exploreFreely(layout.get()::explore);
+            freePlay.explore(layout.get()::explore);
         }
     }
 
@@ -213,7 +219,7 @@ record LessonViewActions(
 
     @Override
     public boolean canEdit() {
-        return lessons.playing().filter(lessons::canEdit).isPresent();
+        return lessons.playing().filter(list::canEdit).isPresent();
     }
 
     @Override

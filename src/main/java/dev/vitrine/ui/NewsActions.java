@@ -13,6 +13,7 @@ import dev.vitrine.model.projection.snapshot.ClusterChange;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.ui.action.OfferActions;
+import dev.vitrine.ui.course.LessonList;
 import dev.vitrine.ui.course.Lessons;
 import dev.vitrine.ui.course.MyClusters;
 import dev.vitrine.ui.course.Sessions;
@@ -45,6 +46,7 @@ final class NewsActions implements NewsBar.Actions {
     private final RunView view;
     private final Sessions sessions;
     private final Lessons lessons;
+    private final LessonList list;
     private final ViewTabs tabs;
     private final OfferActions offers;
     private final MyClusters clusters;
@@ -58,6 +60,7 @@ final class NewsActions implements NewsBar.Actions {
             RunView view,
             Sessions sessions,
             Lessons lessons,
+            LessonList list,
             ViewTabs tabs,
             OfferActions offers,
             MyClusters clusters) {
@@ -66,6 +69,7 @@ final class NewsActions implements NewsBar.Actions {
         this.view = view;
         this.sessions = sessions;
         this.lessons = lessons;
+        this.list = list;
         this.tabs = tabs;
         pastFrame.setId("past-frame");
         pastFrame.getStyleClass().add("v-past-frame");
@@ -197,7 +201,7 @@ final class NewsActions implements NewsBar.Actions {
     }
 
     private Optional<Catalogue.Entry> lesson() {
-        Catalogue all = lessons.catalogueProperty().get();
+        Catalogue all = list.catalogueProperty().get();
         return all == null
                         || headline == null
                         || lessons.puzzle().isShown()

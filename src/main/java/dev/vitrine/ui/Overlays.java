@@ -10,6 +10,7 @@ import dev.vitrine.ui.panel.AddPopovers;
 import dev.vitrine.ui.panel.DiscardSheet;
 import dev.vitrine.ui.panel.KeysSheet;
 import dev.vitrine.ui.panel.TimingsSheet;
+import dev.vitrine.ui.panel.UnsavedSheet;
 import dev.vitrine.ui.panel.WhySheet;
 
 import javafx.geometry.Insets;
@@ -120,6 +121,11 @@ final class Overlays {
     /// @param then runs if the user agrees to discard the cluster
     void askToDiscard(Runnable then) {
         DiscardSheet question = new DiscardSheet(this::hideSheet, then);
+        show(question);
+        question.focusKeep();
+    }
+
+    void ask(UnsavedSheet question) {
         show(question);
         question.focusKeep();
     }

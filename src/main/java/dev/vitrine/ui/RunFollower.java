@@ -24,7 +24,8 @@ record RunFollower(
         ViewTabs tabs,
         RecordBrowser records,
         MetricRow metrics,
-        LessonLayout lesson)
+        LessonLayout lesson,
+        UnsavedNotice unsaved)
         implements RunView.Listener {
     @Override
     public void onFrame(long frameMs) {
@@ -35,6 +36,7 @@ record RunFollower(
         }
         tabs.console().frame(frameMs);
         lesson.frame(frameMs);
+        unsaved.update();
     }
 
     @Override

@@ -19,6 +19,7 @@ import dev.vitrine.ui.common.Commands;
 import dev.vitrine.ui.common.FilePrompt;
 import dev.vitrine.ui.common.Notifications;
 import dev.vitrine.ui.common.ScaledRoot;
+import dev.vitrine.ui.common.UnsavedWork;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.console.StageLight;
 import dev.vitrine.ui.course.CardPictures;
@@ -26,14 +27,19 @@ import dev.vitrine.ui.course.Challenges;
 import dev.vitrine.ui.course.ClusterChoice;
 import dev.vitrine.ui.course.FirstRun;
 import dev.vitrine.ui.course.Forks;
+import dev.vitrine.ui.course.FreePlay;
 import dev.vitrine.ui.course.FreePlaySides;
 import dev.vitrine.ui.course.LessonFocus;
 import dev.vitrine.ui.course.LessonLayout;
+import dev.vitrine.ui.course.LessonList;
 import dev.vitrine.ui.course.Lessons;
+import dev.vitrine.ui.course.Modes;
 import dev.vitrine.ui.course.MyClusters;
 import dev.vitrine.ui.course.Sessions;
 import dev.vitrine.ui.course.StageRecordings;
 import dev.vitrine.ui.course.StartOptions;
+import dev.vitrine.ui.course.StoredSettings;
+import dev.vitrine.ui.course.StudentProgress;
 import dev.vitrine.ui.course.UserLessons;
 import dev.vitrine.ui.course.Watching;
 import dev.vitrine.ui.draw.DoubleClicks;
@@ -72,6 +78,7 @@ import javafx.stage.Stage;
 import org.jspecify.annotations.Nullable;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -101,7 +108,11 @@ public final class VitrineWindow implements AutoCloseable {
     final ViewTabs tabs;
     private final RecordBrowser records;
     private final LessonFocus focus;
+    final Modes modes = new Modes();
+    final LessonList list;
+    final StudentProgress progress;
     final Sessions sessions;
+    final FreePlay freePlay;
     final Forks forks;
     final Overlays overlays;
     private final RunFiles runFiles;
@@ -125,6 +136,8 @@ public final class VitrineWindow implements AutoCloseable {
     private final ExerciseSwitch exercises;
     private final EditorSwitch editor;
     private final Sharing sharing;
+    private final UnsavedNotice unsaved;
+    private final UnsavedWork work;
 
     /// The glossary over the panels. The lesson view has its own.
     final GlossaryPanel glossary;
@@ -146,6 +159,9 @@ public final class VitrineWindow implements AutoCloseable {
         // The run, and what acts on it.
         focus = new LessonFocus(model, view.layout(), view.stage(), tabs.drawer()::open);
         ClusterChoice choice = new ClusterChoice(options.cluster(), preferences);
+        LessonLibrary translated = options.inItsLanguage(library, preferences);
+        list = new LessonList(translated, preferences, lesson, commands, notifications);
+        progress = new StudentProgress(list, preferences);
         sessions =
                 new Sessions(
                         options,
@@ -156,8 +172,12 @@ public final class VitrineWindow implements AutoCloseable {
                         notifications,
                         commands,
                         current,
-                        focus);
-        overlays = new Overlays(sessions::playFreely, popovers);
+                        focus,
+                        modes,
+                        progress::store);
+        freePlay = new FreePlay(modes, sessions);
+        overlays = new Overlays(freePlay::restart, popovers);
+        unsaved = new UnsavedNotice(regions.root(), overlays, files, commands, notifications);
         sessions.setDiscardQuestion(overlays::askToDiscard);
         runFiles =
                 new RunFiles(
@@ -165,8 +185,8 @@ public final class VitrineWindow implements AutoCloseable {
                         files,
                         commands,
                         notifications,
-                        sessions::askBeforeEnd,
-                        sessions::show);
+                        modes::askBeforeEnd,
+                        freePlay::show);
         forks = new Forks(sessions, travel, current, notifications);
         time = new TimeActions(current, travel, notifications, runFiles, forks::fork);
         timeBar = new TimeBar(time);
@@ -187,24 +207,29 @@ public final class VitrineWindow implements AutoCloseable {
         new StageDrag(view.stage(), offers, stageMenu).install();
 
         // The lessons.
-        LessonLibrary translated = options.inItsLanguage(library, preferences);
-        lessons = new Lessons(translated, preferences, lesson, sessions, commands, notifications);
+        lessons =
+                new Lessons(
+                        list,
+                        progress,
+                        modes,
+                        lesson,
+                        sessions,
+                        notifications,
+                        preferences.isFirstVisit());
         bar.onPort(kafkaPort ->
-                lessons.newCluster(StartingPoint.EMPTY, () -> choice.useKafkaPort(kafkaPort)));
-        clusters =
-                new MyClusters(choice, sessions, lessons, current, files, commands, notifications);
-        new ClusterMenu(clusters, overlays, lessons)
+                freePlay.start(StartingPoint.EMPTY, () -> choice.useKafkaPort(kafkaPort)));
+        clusters = new MyClusters(choice, freePlay, current, files, commands, notifications);
+        new ClusterMenu(clusters, overlays, lessons, list, freePlay)
                 .fill(
                         bar,
                         timeBar.runItems(),
                         current,
-                        new Watching(sessions, lessons, popovers, files, commands)::ask);
-        news = new NewsActions(view, sessions, lessons, tabs, offers, clusters);
+                        new Watching(freePlay, popovers, files, commands)::ask);
+        news = new NewsActions(view, sessions, lessons, list, tabs, offers, clusters);
         challenges = new Challenges(sessions, lesson, current, notifications, runFiles);
         comparisons = new Comparisons(lesson, overlays, exports, appearance);
         UserLessons own =
-                new UserLessons(
-                        lessons, travel, files, overlays::askToSave, commands, notifications);
+                new UserLessons(list, travel, files, overlays::askToSave, commands, notifications);
         timeBar.onSaveActions(() -> {
             // The inspector would cover the messages.
             model.selectionProperty().set(null);
@@ -213,10 +238,13 @@ public final class VitrineWindow implements AutoCloseable {
         StageRecordings stages =
                 new StageRecordings(
                         translated.withoutCourse().folder(), commands, notifications::error);
-        cardPictures = new CardPictures(lessons, stages, commands);
+        cardPictures = new CardPictures(list, stages, commands);
         LessonViewActions actions =
                 new LessonViewActions(
                         lessons,
+                        list,
+                        progress,
+                        freePlay,
                         challenges,
                         comparisons,
                         tabs,
@@ -242,22 +270,32 @@ public final class VitrineWindow implements AutoCloseable {
                 new CourseSwitch(
                         regions, layout, view.stage(), () -> coursePage(own, stages, actions));
         FullPage.Parts parts =
-                new FullPage.Parts(regions, bar, layout, course, lessons, sessions, choice, travel);
+                new FullPage.Parts(
+                        regions, bar, layout, course, lessons, list, modes, sessions, choice,
+                        travel);
         fullPage = new FullPage(parts, notifications);
-        exercises = new ExerciseSwitch(parts, preferences, files, commands, fullPage);
+        exercises = new ExerciseSwitch(parts, preferences, files, commands, fullPage, progress);
         sharing = new Sharing(files, commands, notifications);
-        editor = new EditorSwitch(parts, fullPage, own, sharing, notifications);
+        editor = new EditorSwitch(parts, fullPage, own, sharing, notifications, unsaved);
         own.setOnSaved(editor::openNew);
-        lessons.setOnExercise((file, exercise) -> {
-            editor.leave();
-            exercises.open(file, exercise);
-        });
-        lessons.setOnStart(() -> {
-            exercises.close();
-            editor.leave();
-            course.hide();
-            layout.open();
-        });
+        modes.setParts(
+                new ModeParts(
+                        sessions,
+                        lesson,
+                        layout,
+                        course,
+                        exercises,
+                        editor,
+                        bar,
+                        films.bar(),
+                        overlays));
+        work =
+                new UnsavedWork(
+                        List.of(
+                                new StoredSettings(preferences, list, progress),
+                                editor,
+                                clusters.running()));
+        unsaved.follow(work);
         lecture =
                 new Lecture(
                         lesson,
@@ -271,7 +309,7 @@ public final class VitrineWindow implements AutoCloseable {
                 new LessonSidebar(
                         lesson,
                         actions,
-                        lessons::leave,
+                        freePlay::start,
                         glossary,
                         regions.frame().visibleProperty());
         panels =
@@ -314,7 +352,8 @@ public final class VitrineWindow implements AutoCloseable {
                         tabs,
                         records,
                         panels.metrics(),
-                        layout);
+                        layout,
+                        unsaved);
         connectParts();
         connectTopBar();
         connectMenusAndKeys();
@@ -322,7 +361,7 @@ public final class VitrineWindow implements AutoCloseable {
 
     private GlossaryPanel glossary(StageRecordings stages) {
         return new GlossaryPanel(
-                lesson, lessons.catalogueProperty(), stages, file -> lessons.start(file, 1));
+                lesson, list.catalogueProperty(), stages, file -> lessons.start(file, 1));
     }
 
     private CoursePage coursePage(
@@ -330,16 +369,23 @@ public final class VitrineWindow implements AutoCloseable {
         CoursePage page =
                 new CoursePage(
                         lesson,
-                        lessons.catalogueProperty(),
-                        lessons.chosenProperty(),
+                        list.catalogueProperty(),
+                        list.chosenProperty(),
                         glossary(stages),
                         new CourseActions(
-                                lessons, own, cardPictures, layout, course, fullPage, editor),
+                                lessons,
+                                list,
+                                progress,
+                                freePlay,
+                                own,
+                                cardPictures,
+                                course,
+                                editor),
                         notifications::cover);
         appearance.onChange(style -> page.applyTheme(style.theme(), style.factor()));
         page.offerHandIn(() -> AnswerSaving.ofCourse(actions));
         viewMenu().fill(page.look(), page.glossary());
-        new LanguageMenu(lesson, lessons, layout).fill(page.language());
+        new LanguageMenu(lesson, lessons, list, layout).fill(page.language());
         return page;
     }
 
@@ -367,7 +413,7 @@ public final class VitrineWindow implements AutoCloseable {
         layout.shareHuesWith(view.layout());
         lesson.puzzle().stageProperty().subscribe(view.layout()::setOptions);
         view.flow().setOnPress(clicks::press);
-        FreePlaySides sides = new FreePlaySides(forks, view, lessons, popovers);
+        FreePlaySides sides = new FreePlaySides(forks, view, modes, popovers);
         timeBar.onSides(() -> sides.choose(bar.clusterMenu()));
         panels.sides().onChange(sides::choose);
         panels.sides().onOneCluster(sides::keepLeft);
@@ -414,11 +460,6 @@ public final class VitrineWindow implements AutoCloseable {
                         lesson.phaseProperty().get() == Phase.IDLE
                                 ? ""
                                 : "‹ " + say("Back to the lesson")));
-        lessons.setOnLeave(() -> {
-            exercises.close();
-            editor.leave();
-            bar.backToLesson("");
-        });
     }
 
     private ViewMenu viewMenu() {
@@ -455,7 +496,7 @@ public final class VitrineWindow implements AutoCloseable {
     }
 
     private void connectMenusAndKeys() {
-        new LanguageMenu(lesson, lessons, layout).fill(layout.view().language());
+        new LanguageMenu(lesson, lessons, list, layout).fill(layout.view().language());
         ViewMenu menu = viewMenu();
         menu.fill(bar.viewMenu(), glossary);
         menu.fill(layout.view().look(), layout.view().glossary());
@@ -543,14 +584,23 @@ public final class VitrineWindow implements AutoCloseable {
     /// Shows the window and starts the cluster.
     ///
     /// @param first shows something else than the options say; null for nothing
-    void open(Stage on, @Nullable Consumer<Sessions> first) {
+    void open(Stage on, @Nullable Consumer<FreePlay> first) {
         FailureLog.installed().ifPresent(log -> FailureNotices.follow(log, regions.root()));
-        new FirstRun(lessons, sessions, layout, runFiles, clusters, bar, preferences, course::show)
+        new FirstRun(
+                        lessons,
+                        list,
+                        freePlay,
+                        layout,
+                        runFiles,
+                        clusters,
+                        bar,
+                        preferences,
+                        course::show)
                 .start(options, first);
         regions.addFrameWhenShown();
         on.setOnCloseRequest(event -> {
             event.consume();
-            sessions.askBeforeEnd(on::close);
+            askToClose(on::close);
         });
         windowStage()
                 .showEmptyFirst(
@@ -559,6 +609,20 @@ public final class VitrineWindow implements AutoCloseable {
                             startDrawing(on);
                             follower.onTick();
                         });
+    }
+
+    /// Asks about work that is not saved, and about a cluster that Vitrine never keeps.
+    private void askToClose(Runnable close) {
+        unsaved.askBeforeLosing(
+                work,
+                () -> {
+                    if (clusters.running().failure().isPresent()) {
+                        // The first question was about this cluster, too.
+                        close.run();
+                    } else {
+                        modes.askBeforeEnd(close);
+                    }
+                });
     }
 
     /// Shows the window without a cluster.
@@ -601,7 +665,7 @@ public final class VitrineWindow implements AutoCloseable {
         layout.close();
         popovers.hide();
         preferences.save();
-        lessons.close();
+        list.close();
         sessions.close();
         view.close();
         appearance.close();

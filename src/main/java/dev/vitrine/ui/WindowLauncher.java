@@ -5,7 +5,7 @@ import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.run.ClusterSetup;
 import dev.vitrine.run.WatchedRun;
-import dev.vitrine.ui.course.Sessions;
+import dev.vitrine.ui.course.FreePlay;
 import dev.vitrine.ui.course.StartOptions;
 import dev.vitrine.ui.draw.JavaFxErrors;
 
@@ -25,7 +25,7 @@ public final class WindowLauncher {
     private static volatile Runnable onShown = () -> {};
 
     private static volatile boolean wasShown;
-    private static volatile @Nullable Consumer<Sessions> first;
+    private static volatile @Nullable Consumer<FreePlay> first;
 
     private WindowLauncher() {}
 
@@ -78,12 +78,12 @@ public final class WindowLauncher {
 
     /// @param hub gets the events of the run
     public static void watch(WatchedRun run, EventHub hub) {
-        first = sessions -> sessions.watch(run, hub);
+        first = freePlay -> freePlay.watch(run, hub);
         explore();
     }
 
     /// What replaces the first free play; null for nothing.
-    static @Nullable Consumer<Sessions> first() {
+    static @Nullable Consumer<FreePlay> first() {
         return first;
     }
 

@@ -8,6 +8,7 @@ import dev.vitrine.cluster.recording.RecordingFile;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.ui.course.ProgressEvent;
 import dev.vitrine.ui.model.Catalogue;
 import dev.vitrine.ui.model.ChallengeModel;
 import dev.vitrine.ui.model.ChallengeModel.State;
@@ -89,7 +90,11 @@ final class ChallengeJourneyTest {
     private static void handIn(OpenWindow open, Path file) {
         Path exercise = LESSONS.exercises().files().getFirst();
         Fx.on(() -> {
-            open.window().lessons().keepTests(exercise, 2, 3);
+            open.window()
+                    .progress()
+                    .store(
+                            new ProgressEvent(
+                                    exercise, LESSONS.read(exercise), new ProgressEvent.Tested(2)));
             return true;
         });
         open.click("#to-lessons");
@@ -117,7 +122,7 @@ final class ChallengeJourneyTest {
         open.click("#course #other-student");
         assertThat(text(open, "#course #saved-answers")).contains("Saved files stay.");
         open.click("#course #delete-answers");
-        assertThat(Fx.on(() -> open.window().lessons().sheet().isEmpty())).isTrue();
+        assertThat(Fx.on(() -> open.window().progress().sheet().isEmpty())).isTrue();
     }
 
     private static void awaitState(ChallengeModel challenge, State state) {
@@ -149,7 +154,7 @@ final class ChallengeJourneyTest {
     private static boolean isDone(OpenWindow open, Path file) {
         return Fx.on(() -> {
             Catalogue all =
-                    Objects.requireNonNull(open.window().lessons().catalogueProperty().get());
+                    Objects.requireNonNull(open.window().lessonList().catalogueProperty().get());
             return all.find(Catalogue.idOf(file)).orElseThrow().progress().done();
         });
     }

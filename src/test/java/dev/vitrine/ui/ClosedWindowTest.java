@@ -47,7 +47,7 @@ final class ClosedWindowTest {
                         WindowParts window = newWindow();
                         Stage stage = new Stage();
                         window.watch(stage, new EventHub());
-                        window.lessons().list();
+                        window.lessonList().list();
                         window.close();
                         stage.close();
                         return window;
@@ -55,17 +55,18 @@ final class ClosedWindowTest {
             // Another window starts to read the same lessons later.
             WindowParts later = Fx.on(ClosedWindowTest::newWindow);
             Fx.on(() -> {
-                later.lessons().list();
+                later.lessonList().list();
                 return true;
             });
-            Await.until("the list", () -> later.lessons().catalogueProperty().getValue() != null);
+            Await.until(
+                    "the list", () -> later.lessonList().catalogueProperty().getValue() != null);
             Fx.on(() -> {
                 later.close();
                 return true;
             });
 
             assertThat(Fx.on(warnings::size)).as("warnings of JavaFX").isZero();
-            assertThat(Fx.on(() -> closed.lessons().catalogueProperty().getValue() == null))
+            assertThat(Fx.on(() -> closed.lessonList().catalogueProperty().getValue() == null))
                     .isTrue();
         } finally {
             css.removeHandler(listener);

@@ -79,14 +79,14 @@ final class DiagnosisJourneyTest {
             open.robot.type(KeyCode.SPACE);
             Await.until("the result", () -> model.promptProperty().get() == Prompt.CONTINUE);
             assertThat(Fx.on(() -> open.has("#diagnosis"))).isFalse();
-            assertThat(Fx.on(() -> open.window().lesson().answerProperty().get()))
+            assertThat(Fx.on(() -> open.window().progress().firstAnswers().getLast()))
                     .returns(8, AnswerSheet.Entry::caseNumber)
                     .returns(true, AnswerSheet.Entry::isRight);
             open.click("#why-cause");
             Await.until("the panels", () -> !open.window().layout().isShown());
 
             Fx.on(() -> {
-                open.window().lessons().forgetAnswers(false);
+                open.window().lessons().changeStudent(false);
                 open.window().lessons().goTo(1, 1);
                 return true;
             });

@@ -167,7 +167,8 @@ final class EditorJourneyTest {
         assertThat(read).contains(SENTENCE);
         assertThat(Fx.on(() -> model.heldProperty().get()))
                 .isEqualTo(LessonReader.read(file).facts().size());
-        assertThat(Fx.on(() -> model.answerProperty().get().isRight())).isTrue();
+        assertThat(Fx.on(() -> open.window().progress().firstAnswers().getLast().isRight()))
+                .isTrue();
     }
 
     private void editRecordsAndUseTheList() {

@@ -304,7 +304,8 @@ final class ExploreJourneyTest {
     private static void awaitKitchen(OpenWindow open) {
         awaitSentence(open, "A shop sends orders to three partitions, and two cooks share them.");
         // The lessons are read in the background. Until then no sentence offers one.
-        Await.until("the lessons", () -> open.window().lessons().catalogueProperty().get() != null);
+        Await.until(
+                "the lessons", () -> open.window().lessonList().catalogueProperty().get() != null);
         Await.until(
                 "two cooks at work",
                 () ->

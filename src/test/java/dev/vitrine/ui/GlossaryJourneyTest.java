@@ -156,7 +156,7 @@ final class GlossaryJourneyTest {
     void lessonStartsFromTheGlossaryOfTheCourse() {
         try (OpenWindow open = OpenWindow.ofThreeBrokers()) {
             Await.until(
-                    "the list", () -> open.window().lessons().catalogueProperty().get() != null);
+                    "the list", () -> open.window().lessonList().catalogueProperty().get() != null);
 
             open.click("#all-lessons");
             open.click("#open-words");

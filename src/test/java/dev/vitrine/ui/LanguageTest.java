@@ -75,7 +75,7 @@ final class LanguageTest {
 
     private static void speak(WindowParts window, String language) {
         Fx.on(() -> {
-            window.lessons().setLanguage(language);
+            window.lessonList().setLanguage(language);
             return true;
         });
     }

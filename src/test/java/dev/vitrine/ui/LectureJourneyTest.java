@@ -196,7 +196,7 @@ final class LectureJourneyTest {
             return true;
         });
         // What a class says is no answer of the user.
-        assertThat(Fx.on(() -> lesson.answerProperty().get())).isNull();
+        assertThat(Fx.on(() -> open.window().progress().firstAnswers())).isEmpty();
     }
 
     private String votes(int answer) {

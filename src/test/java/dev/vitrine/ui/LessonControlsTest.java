@@ -135,7 +135,8 @@ final class LessonControlsTest {
                             Catalogue.Progress.NONE,
                             "");
             model.leave();
-            window.lessons().show(new Catalogue(List.of(new Catalogue.Part("", "", List.of(own)))));
+            window.lessonList()
+                    .show(new Catalogue(List.of(new Catalogue.Part("", "", List.of(own)))));
             window.course().show();
             CannedWindow.settle(window);
             assertThat(ScreenTexts.visible(window.course().page())).contains("my_title");

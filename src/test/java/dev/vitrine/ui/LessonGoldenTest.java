@@ -115,7 +115,7 @@ class LessonGoldenTest {
                 window -> {
                     window.lesson().leave();
                     window.bar().breadcrumb(() -> "");
-                    window.lessons().show(catalogue());
+                    window.lessonList().show(catalogue());
                     window.course().show();
                 });
     }

@@ -189,9 +189,9 @@ final class LessonVisitJourneyTest {
                     }
                     return hasStarted;
                 });
-        assertThat(Fx.on(() -> open.window().lessons().work().progress("own")))
+        assertThat(Fx.on(() -> open.window().lessonList().work().progress("own")))
                 .isEqualTo(new Progress(1, 1, true));
-        assertThat(Fx.on(() -> open.window().lessons().sheet().finished())).containsExactly("own");
+        assertThat(Fx.on(() -> open.window().progress().sheet().finished())).containsExactly("own");
     }
 
     private static void awaitPrompt(OpenWindow open, Prompt prompt) {

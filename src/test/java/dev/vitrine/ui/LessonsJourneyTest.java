@@ -143,7 +143,7 @@ final class LessonsJourneyTest {
 
             Files.writeString(folder.resolve("course.json"), "{ \"parts\": }");
             Fx.on(() -> {
-                open.window().lessons().setLanguage("en");
+                open.window().lessonList().setLanguage("en");
                 return 0;
             });
             Await.until("the course's trouble", () -> open.hadNotice("course.json:1:"));
@@ -156,7 +156,7 @@ final class LessonsJourneyTest {
     }
 
     private static List<String> lastLessons(OpenWindow open) {
-        Catalogue all = open.window().lessons().catalogueProperty().get();
+        Catalogue all = open.window().lessonList().catalogueProperty().get();
         return all == null
                 ? List.of()
                 : all.parts().getLast().lessons().stream().map(Catalogue.Entry::id).toList();

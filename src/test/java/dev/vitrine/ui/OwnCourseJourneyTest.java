@@ -93,12 +93,12 @@ final class OwnCourseJourneyTest {
             });
             open.choose("close-course");
             Await.until("Vitrine's course", () -> listed(open).contains("quorum"));
-            assertThat(Fx.on(() -> open.window().lessons().firstAnswers())).isEmpty();
+            assertThat(Fx.on(() -> open.window().progress().firstAnswers())).isEmpty();
 
             open.means(packed("corrected.zip"));
             open.choose("open-course");
             Await.until("the new version", () -> listed(open).size() == 8);
-            assertThat(Fx.on(() -> open.window().lessons().sheet().finished()))
+            assertThat(Fx.on(() -> open.window().progress().sheet().finished()))
                     .containsExactlyInAnyOrderElementsOf(taken);
         }
 
@@ -154,7 +154,7 @@ final class OwnCourseJourneyTest {
     }
 
     private static List<String> listed(OpenWindow open) {
-        Catalogue all = open.window().lessons().catalogueProperty().get();
+        Catalogue all = open.window().lessonList().catalogueProperty().get();
         return all == null
                 ? List.of()
                 : all.parts().stream()

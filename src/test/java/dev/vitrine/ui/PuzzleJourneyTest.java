@@ -71,7 +71,7 @@ final class PuzzleJourneyTest {
         reads("#puzzle-text", "Hint 1 of 3");
         open.click("#puzzle-skip");
         Await.until("the next lesson", () -> open.window().layout().isShown());
-        assertThat(Fx.on(() -> open.window().lessons().sheet().isEmpty())).isTrue();
+        assertThat(Fx.on(() -> open.window().progress().sheet().isEmpty())).isTrue();
     }
 
     @Test
@@ -82,7 +82,7 @@ final class PuzzleJourneyTest {
         open.click(open.window().stage(), "kill-2");
         reads("#puzzle-goal", "Done, in 2 moves");
         reads("#news-text", "NOT_ENOUGH_REPLICAS");
-        assertThat(Fx.on(() -> open.window().lessons().sheet().write()))
+        assertThat(Fx.on(() -> open.window().progress().sheet().write()))
                 .contains("break-no-orders");
 
         open.click("#puzzle-prevent");
@@ -101,7 +101,7 @@ final class PuzzleJourneyTest {
         open.click("#challenge-strip #main-button");
         reads("#remedy-cost", "only two brokers");
         assertThat(open.shown().isUp(2)).isFalse();
-        assertThat(Fx.on(() -> open.window().lessons().sheet().challenges())).isEmpty();
+        assertThat(Fx.on(() -> open.window().progress().sheet().challenges())).isEmpty();
     }
 
     @Test

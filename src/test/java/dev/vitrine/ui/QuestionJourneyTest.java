@@ -22,7 +22,7 @@ final class QuestionJourneyTest {
     void planOpensFromTheMenuAndItsQuestionOpensTheLessonAtTheStep() {
         LessonLibrary shipped = new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH);
         try (OpenWindow open = OpenWindow.with(StartOptions.ofWelcome(), shipped)) {
-            var catalogue = open.window().lessons().catalogueProperty();
+            var catalogue = open.window().lessonList().catalogueProperty();
             open.click("#to-lessons");
             Await.until("the cards", () -> open.has("#all-questions"));
 

@@ -64,7 +64,7 @@ final class SavedAnswersJourneyTest {
 
             open.click("#other-student");
             open.click("#delete-answers");
-            assertThat(Fx.on(() -> open.window().lessons().firstAnswers())).isEmpty();
+            assertThat(Fx.on(() -> open.window().progress().firstAnswers())).isEmpty();
             answer(open, 1);
             assertThat(saved(open)).containsExactly(entry("read_committed", 1, true));
         }

@@ -36,7 +36,7 @@ class SessionsTest {
             String address = before.cluster().bootstrap();
             Fx.on(() -> {
                 for (int i = 0; i < PRESSES; i++) {
-                    open.window().lessons().leave();
+                    open.window().freePlay().start();
                 }
                 return true;
             });

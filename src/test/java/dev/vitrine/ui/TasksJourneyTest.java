@@ -432,7 +432,7 @@ final class TasksJourneyTest {
         open.click("#all-lessons");
         open.startFromCourse("first-record");
         Fx.on(() -> {
-            open.window().lessons().exploreFreely(open.window().layout()::explore);
+            open.window().freePlay().explore(open.window().layout()::explore);
             return true;
         });
         remedy("Continue my cluster");
@@ -482,7 +482,7 @@ final class TasksJourneyTest {
         for (String language : List.of("de", "en")) {
             for (int width : List.of(480, 560, 700, 960, 1_150, 1_366)) {
                 Fx.on(() -> {
-                    open.window().lessons().setLanguage(language);
+                    open.window().lessonList().setLanguage(language);
                     open.window().scene().getWindow().setWidth(width);
                     return true;
                 });

@@ -64,7 +64,7 @@ final class TrialJourneyTest {
             open.robot.type(KeyCode.SPACE);
             Await.until("the result", () -> lesson.promptProperty().get() == Prompt.CONTINUE);
             assertThat(Fx.on(() -> stage.drawing().element("right-answer"))).isNotNull();
-            assertThat(Fx.on(() -> open.window().lessons().firstAnswers()))
+            assertThat(Fx.on(() -> open.window().progress().firstAnswers()))
                     .containsExactly(
                             new AnswerSheet.Entry("own", "1.1", "Which offset?", "1", false));
 

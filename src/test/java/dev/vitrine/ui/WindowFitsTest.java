@@ -115,7 +115,7 @@ class WindowFitsTest {
     }
 
     private static boolean speak(String language) {
-        window.lessons().setLanguage(language);
+        window.lessonList().setLanguage(language);
         return true;
     }
 

@@ -9,15 +9,20 @@ import dev.vitrine.ui.common.Appearance;
 import dev.vitrine.ui.common.FilePrompt;
 import dev.vitrine.ui.common.Notifications;
 import dev.vitrine.ui.common.WindowPreferences;
+import dev.vitrine.ui.course.FreePlay;
 import dev.vitrine.ui.course.LessonLayout;
+import dev.vitrine.ui.course.LessonList;
 import dev.vitrine.ui.course.Lessons;
+import dev.vitrine.ui.course.Mode;
 import dev.vitrine.ui.course.StartOptions;
+import dev.vitrine.ui.course.StudentProgress;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.glossary.GlossaryPanel;
 import dev.vitrine.ui.lecture.Lecture;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.WindowModel;
 import dev.vitrine.ui.panel.Drawer;
+import dev.vitrine.ui.run.CurrentSession;
 import dev.vitrine.ui.run.Session;
 import dev.vitrine.ui.run.TimeTravel;
 
@@ -90,6 +95,26 @@ final class WindowParts implements AutoCloseable {
 
     Lessons lessons() {
         return window.lessons;
+    }
+
+    LessonList lessonList() {
+        return window.list;
+    }
+
+    StudentProgress progress() {
+        return window.progress;
+    }
+
+    FreePlay freePlay() {
+        return window.freePlay;
+    }
+
+    Mode mode() {
+        return window.modes.current();
+    }
+
+    CurrentSession current() {
+        return window.current;
     }
 
     CourseSwitch course() {

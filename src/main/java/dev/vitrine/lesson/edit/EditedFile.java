@@ -15,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.stream.IntStream;
 
 /// A lesson file that is open in the editor, with its earlier versions. For one thread.
 public final class EditedFile {
@@ -142,14 +141,15 @@ public final class EditedFile {
 
     /// Writes the editor's version to a new file beside the lesson, for when nobody can be asked.
     public Path saveBeside() {
-        String name = document.lesson().id() + "-unsaved-";
-        Path free =
-                IntStream.iterate(1, i -> i + 1)
-                        .mapToObj(i -> document.file().resolveSibling(name + i + ".json"))
-                        .filter(each -> !Files.exists(each))
-                        .findFirst()
-                        .orElseThrow();
-        write(free, document.json().text());
-        return free;
+        return writeCopy(document, document.file().resolveSibling(""));
+    }
+
+    /// Writes a version to a new file in a folder.
+    ///
+    /// @throws UserFacingException with the cause
+    public static Path writeCopy(LessonDocument document, Path folder) {
+        Path to = WholeFile.unusedName(folder, document.lesson().id() + "-unsaved", ".json");
+        write(to, document.json().text());
+        return to;
     }
 }

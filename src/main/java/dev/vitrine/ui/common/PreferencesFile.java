@@ -1,8 +1,12 @@
 package dev.vitrine.ui.common;
 
+import static dev.vitrine.support.text.Texts.say;
+
+import dev.vitrine.cluster.live.files.FileErrors;
 import dev.vitrine.cluster.live.files.FilePermissions;
 import dev.vitrine.cluster.live.files.RetriedFiles;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,6 +24,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -55,6 +60,9 @@ final class PreferencesFile {
 
     /// Whether a write will come. Guarded by [#pending].
     private boolean isScheduled;
+
+    /// Why the last write has failed; null if it has not.
+    private volatile @Nullable IOException failure;
 
     PreferencesFile(Path file) {
         this(
@@ -145,13 +153,23 @@ final class PreferencesFile {
 
     /// Writes all changes now.
     void save() {
-        CompletableFuture.runAsync(this::write, Thread::startVirtualThread)
-                .completeOnTimeout(null, SAVE_S_MAX, TimeUnit.SECONDS)
-                .join();
+        boolean hasEnded =
+                CompletableFuture.runAsync(this::write, Thread::startVirtualThread)
+                        .thenApply(_ -> true)
+                        .completeOnTimeout(false, SAVE_S_MAX, TimeUnit.SECONDS)
+                        .join();
+        if (!hasEnded) {
+            failure = new IOException(say("the folder does not answer"));
+        }
     }
 
-    /// An error is only logged, since the window works without the file. The changes are written
-    /// with the next one.
+    /// Why the file lacks some changes; empty if the last write has worked.
+    Optional<String> whyNotSaved() {
+        return Optional.ofNullable(failure)
+                .map(e -> say("Cannot write to %s: %s", file, FileErrors.whyNotWritten(e)));
+    }
+
+    /// After a failure, the changes are written with the next one.
     private void write() {
         synchronized (WRITING) {
             Map<String, Consumer<Properties>> changes;
@@ -160,12 +178,13 @@ final class PreferencesFile {
                 pending.clear();
                 isScheduled = false;
             }
-            if (changes.isEmpty()) {
-                return;
-            }
             try {
-                apply(changes.values());
+                if (!changes.isEmpty()) {
+                    apply(changes.values());
+                }
+                failure = null;
             } catch (IOException e) {
+                failure = e;
                 LOG.warn("Cannot write the window's settings: {}", e.toString());
                 synchronized (pending) {
                     changes.putAll(pending);
@@ -203,8 +222,7 @@ final class PreferencesFile {
 
     /// Whenever the process ends, the file has either its old or its new content.
     private static void replace(Path to, Properties content) throws IOException {
-        StringWriter text = new StringWriter();
-        content.store(text, "Settings of Vitrine's window. Delete this file to reset them.");
+
         FilePermissions permissions = FilePermissions.ofWritable(to);
         Path unfinished = to.resolveSibling("." + to.getFileName() + ".new");
         try (FileChannel out =
@@ -214,13 +232,23 @@ final class PreferencesFile {
                         StandardOpenOption.WRITE,
                         StandardOpenOption.TRUNCATE_EXISTING)) {
             permissions.applyTo(unfinished);
-            ByteBuffer bytes = StandardCharsets.UTF_8.encode(text.toString());
+            ByteBuffer bytes = StandardCharsets.UTF_8.encode(text(content));
             while (bytes.hasRemaining()) {
                 out.write(bytes);
             }
             out.force(true);
         }
         RetriedFiles.move(unfinished, to);
+    }
+
+    static String text(Properties content) {
+        StringWriter text = new StringWriter();
+        try {
+            content.store(text, "Settings of Vitrine's window. Delete this file to reset them.");
+        } catch (IOException e) {
+            throw new AssertionError("a StringWriter does not fail", e);
+        }
+        return text.toString();
     }
 
     Path sibling(String name) {

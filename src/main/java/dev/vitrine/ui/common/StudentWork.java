@@ -29,6 +29,7 @@ public final class StudentWork {
     private static final String SOLUTION = "solution.";
     private static final String NAME = "student.name";
     private static final String SAVED = "student.saved";
+    private static final String CHECKED = "progress.checked";
 
     /// The numbers of an answer have keys of their own, so that older versions read the answer.
     private static final String CHOICE = "choice.answer.";
@@ -115,14 +116,31 @@ public final class StudentWork {
     /// Adds progress. What was reached before, also in another window, remains.
     public void progress(String lesson, Progress progress) {
         String key = prefix + LESSON + lesson;
+        // This change replaces an earlier one that is not written yet.
+        Progress known = progress(kept, lesson);
         change.accept(
                 key,
                 all -> {
-                    Progress best = progress(all, lesson).and(progress);
+                    Progress best = progress(all, lesson).and(known).and(progress);
                     all.setProperty(
                             key,
                             best.chapter() + "/" + best.chapters() + (best.done() ? " done" : ""));
                 });
+    }
+
+    /// The lesson is not done. The chapter and the step stay.
+    public void takeBackDone(String lesson) {
+        Progress stored = progress(lesson);
+        set(LESSON + lesson, stored.chapter() + "/" + stored.chapters());
+    }
+
+    /// Whether the progress that older versions have stored was checked.
+    public boolean isProgressChecked() {
+        return kept.containsKey(prefix + CHECKED);
+    }
+
+    public void setProgressChecked() {
+        set(CHECKED, "yes");
     }
 
     /// What the student predicted in all lessons.

@@ -322,4 +322,14 @@ public final class WindowPreferences {
             file.save();
         }
     }
+
+    /// Why the file lacks some changes; empty if the last write has worked.
+    public Optional<String> whyNotSaved() {
+        return Optional.ofNullable(file).flatMap(PreferencesFile::whyNotSaved);
+    }
+
+    /// All settings, as the file would have them.
+    public String text() {
+        return PreferencesFile.text(kept);
+    }
 }

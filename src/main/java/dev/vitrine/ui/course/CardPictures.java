@@ -40,7 +40,7 @@ public final class CardPictures implements AutoCloseable {
 
     private record Request(Read read, BooleanSupplier isWanted, Consumer<CardPicture> then) {}
 
-    private final Lessons lessons;
+    private final LessonList lessons;
     private final StageRecordings stored;
     private final Commands commands;
     private final Queue<Request> waiting = new ArrayDeque<>();
@@ -53,7 +53,7 @@ public final class CardPictures implements AutoCloseable {
 
     private boolean isClosed;
 
-    public CardPictures(Lessons lessons, StageRecordings stored, Commands commands) {
+    public CardPictures(LessonList lessons, StageRecordings stored, Commands commands) {
         this.lessons = lessons;
         this.stored = stored;
         this.commands = commands;

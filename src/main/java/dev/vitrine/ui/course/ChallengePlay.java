@@ -175,6 +175,7 @@ final class ChallengePlay extends ForwardingAudience {
         lesson.show(() -> {
             challenge.end(outcome);
             if (outcome.passed()) {
+                lesson.report(new ProgressEvent.Solved(challenge.valuesProperty().get()));
                 model.finish();
             }
         });

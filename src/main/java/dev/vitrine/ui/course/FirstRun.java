@@ -16,7 +16,8 @@ import java.util.function.Consumer;
 /// Starts what the window opens with: a file, a lesson, the first screen or free play.
 public record FirstRun(
         Lessons lessons,
-        Sessions sessions,
+        LessonList list,
+        FreePlay freePlay,
         LessonLayout layout,
         RunFiles files,
         MyClusters clusters,
@@ -24,8 +25,8 @@ public record FirstRun(
         WindowPreferences preferences,
         Runnable showCourse) {
     /// Also stores the user's layout from now on, for the next start.
-    public void start(StartOptions options, @Nullable Consumer<Sessions> instead) {
-        lessons.begin();
+    public void start(StartOptions options, @Nullable Consumer<FreePlay> instead) {
+        list.loadTexts();
         lessons.setCase(options.caseNumber());
         Path lesson = options.lesson();
         Path run = options.run();
@@ -34,42 +35,56 @@ public record FirstRun(
                         && lesson == null
                         && options.welcomes()
                         && preferences.isFirstVisit()
-                        && lessons.library().courseId().isEmpty();
+                        && list.library().courseId().isEmpty();
         if (instead != null) {
-            instead.accept(sessions);
+            instead.accept(freePlay);
         } else if (run != null) {
             title.breadcrumb(() -> say("Opening %s …", run.getFileName()));
             if (ClusterFile.isOne(run)) {
-                clusters.open(run, sessions::playFreely);
+                clusters.open(run, this::playFreelyUnlessBegun);
             } else {
-                files.open(run, sessions::playFreely);
+                files.open(run, this::playFreelyUnlessBegun);
             }
         } else if (lesson != null ? !lessons.start(lesson, 1) : !welcomes(options)) {
-            sessions.playFreely();
+            freePlay.start();
         }
         if (isFirstScreen && layout.isShown()) {
-            lessons.listAfterStart();
+            list.listAfterStart();
         } else {
-            lessons.list();
+            list.list();
         }
-        layout.shownProperty()
-                .subscribe(isShown ->
-                        preferences.layout(
-                                isShown || lessons.puzzle().isShown()
-                                        ? Layout.LESSONS
-                                        : Layout.EXPLORE));
+        layout.shownProperty().subscribe(_ -> storeLayout());
+        freePlay.modes()
+                .currentProperty()
+                .subscribe((_, now) -> {
+                    if (!(now instanceof Mode.None)) {
+                        storeLayout();
+                    }
+                });
+    }
+
+    /// The user may have chosen something else while the file was being read.
+    private void playFreelyUnlessBegun() {
+        if (freePlay.modes().current() instanceof Mode.None) {
+            freePlay.start();
+        }
+    }
+
+    private void storeLayout() {
+        boolean isPuzzle = freePlay.modes().current() instanceof Mode.Puzzle;
+        preferences.layout(layout.isShown() || isPuzzle ? Layout.LESSONS : Layout.EXPLORE);
     }
 
     /// Opens the first screen, unless the user wants to explore. A user who comes back, or opens a
     /// course, sees the course in front of it.
     private boolean welcomes(StartOptions options) {
-        boolean hasOwnCourse = !lessons.library().courseId().isEmpty();
+        boolean hasOwnCourse = !list.library().courseId().isEmpty();
         boolean explores =
                 !hasOwnCourse && preferences.layout().equals(Optional.of(Layout.EXPLORE));
         if (!options.welcomes() || explores || !lessons.welcome()) {
             return false;
         }
-        layout.open();
+
         if (hasOwnCourse || !preferences.isFirstVisit()) {
             showCourse.run();
         }

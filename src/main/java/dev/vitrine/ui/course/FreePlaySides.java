@@ -19,7 +19,7 @@ import java.util.function.BiConsumer;
 
 /// Continues free play on two clusters that differ in one setting, or on one again. Each change is
 /// a fork at the shown moment. On the JavaFX thread.
-public record FreePlaySides(Forks forks, RunView view, Lessons lessons, AddPopovers popovers) {
+public record FreePlaySides(Forks forks, RunView view, Modes modes, AddPopovers popovers) {
 
     /// Asks for the setting and its two values.
     ///
@@ -48,14 +48,14 @@ public record FreePlaySides(Forks forks, RunView view, Lessons lessons, AddPopov
                         () -> {
                             // The first screen is free play from now on.
                             origin.branch().setScript(script);
-                            lessons.forgetLesson();
+                            modes.enterNow(new Mode.FreePlay(), () -> {});
                         }));
     }
 
     /// Says why if the run cannot be repeated up to the shown moment.
     private void atShownMoment(BiConsumer<Origin, Script> then) {
         OptionalLong past = view.travel().pastMs();
-        if (forks.sessions().isInLesson()) {
+        if (modes.current() instanceof Mode.InLesson || modes.current() instanceof Mode.Challenge) {
             forks.notifications()
                     .info(say("Leave the lesson to compare two clusters in free play."));
         } else if (past.isPresent()) {

@@ -1,7 +1,5 @@
 package dev.vitrine.ui.course;
 
-import static dev.vitrine.support.text.Texts.say;
-
 import dev.vitrine.cluster.live.ClusterConfig;
 import dev.vitrine.cluster.live.ClusterException;
 import dev.vitrine.cluster.live.EventHub;
@@ -12,19 +10,17 @@ import dev.vitrine.run.saved.ClusterPlan;
 import dev.vitrine.run.saved.KeptCluster;
 import dev.vitrine.run.saved.KeptClusters;
 import dev.vitrine.run.saved.Ordinals;
+import dev.vitrine.run.saved.StoredCluster;
 import dev.vitrine.ui.run.Session;
 
 import org.jspecify.annotations.Nullable;
 
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Function;
 
 /// Starts the clusters of free play, if possible in a folder that Vitrine keeps. Its methods block.
-///
-/// @param warn gets a sentence on any thread
-record FreePlayStart(ClusterSetup setup, Consumer<String> warn) {
+record FreePlayStart(ClusterSetup setup) {
     /// @param data the folder that the user has named; null for none
     Session fresh(
             TimingPreset timings,
@@ -32,6 +28,7 @@ record FreePlayStart(ClusterSetup setup, Consumer<String> warn) {
             Optional<KeptClusters> clusters,
             EventHub hub) {
         ClusterPlan plan = ClusterPlan.of(setup.forWindow().topology(), timings);
+        String whyNotKept = "";
         if (data == null && clusters.isPresent()) {
             try {
                 return in(
@@ -45,23 +42,22 @@ record FreePlayStart(ClusterSetup setup, Consumer<String> warn) {
                                     hub);
                         });
             } catch (ClusterException e) {
-                warn.accept(
-                        say(
-                                "This cluster ends with the window. %s",
-                                Session.sentence(String.valueOf(e.getMessage()))));
+                whyNotKept = String.valueOf(e.getMessage());
             }
         }
         Session started = Session.open(setup, timings, data, hub);
-        started.follow(plan, warn);
+        started.follow(plan);
+        started.setNotKept(whyNotKept);
         return started;
     }
 
-    Session continued(Path kept, EventHub hub) {
+    Session continued(StoredCluster stored, EventHub hub) {
         return in(
-                KeptCluster.take(kept),
+                stored.take(),
                 folder -> {
                     ClusterPlan plan = folder.plan();
                     Session started = open(plan.config(), plan, folder, hub);
+                    started.setNotKept(stored.whyNotKept());
                     Ordinals ordinals = plan.ordinals();
                     if (!ordinals.equals(Ordinals.NONE)) {
                         hub.publish(
@@ -82,7 +78,7 @@ record FreePlayStart(ClusterSetup setup, Consumer<String> warn) {
 
     private Session open(ClusterConfig config, ClusterPlan plan, KeptCluster folder, EventHub hub) {
         Session started = Session.open(config, plan.timings(), setup, folder, hub);
-        started.follow(plan, warn);
+        started.follow(plan);
         return started;
     }
 

@@ -25,6 +25,7 @@ import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.words.ShownQuestion;
 import dev.vitrine.run.player.Audience;
 import dev.vitrine.run.player.Turn;
+import dev.vitrine.ui.course.ProgressEvent.Achievement;
 import dev.vitrine.ui.model.Futures;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Check;
@@ -113,6 +114,9 @@ public final class LessonPlay implements Audience {
     /// thread.
     private boolean left;
 
+    /// Only used on the JavaFX thread.
+    private Consumer<Achievement> onAchievement = _ -> {};
+
     /// @param cluster gives the state that is shown
     /// @param window runs tasks on the JavaFX thread
     /// @param pointer shows there what a step points at
@@ -131,6 +135,15 @@ public final class LessonPlay implements Audience {
         this.window = window;
         this.pointer = pointer;
         lessonModel.begin(lesson);
+    }
+
+    void setOnAchievement(Consumer<Achievement> listener) {
+        onAchievement = listener;
+    }
+
+    /// Only in a change that [#show] runs.
+    void report(Achievement achieved) {
+        onAchievement.accept(achieved);
     }
 
     /// The player failed with an internal error.
@@ -273,6 +286,7 @@ public final class LessonPlay implements Audience {
                     .diagnosis()
                     .hiddenProperty()
                     .set(diagnosis != null && diagnosis.hides(place));
+            report(new ProgressEvent.StepReached(chapter, place));
             lessonModel.stepProperty().set(place);
             lessonModel.notesProperty().set(step.guidance().notes());
             learn(step.guidance().introduces());
@@ -448,7 +462,7 @@ public final class LessonPlay implements Audience {
         if (result.given().isPresent() && (asked == null || asked.votes() == null)) {
             String step =
                     lessonModel.chapterProperty().get() + "." + lessonModel.stepProperty().get();
-            lessonModel.answerProperty().set(Predictions.entry(lesson, step, result));
+            report(new ProgressEvent.Answered(Predictions.entry(lesson, step, result)));
         }
     }
 
@@ -527,6 +541,7 @@ public final class LessonPlay implements Audience {
         show(() -> {
             if (outcome.broken().isEmpty()) {
                 predictions.endStep(lessonModel.questionProperty().get());
+                report(new ProgressEvent.Finished());
                 lessonModel.finish();
                 List<String> terms =
                         introduced.stream()

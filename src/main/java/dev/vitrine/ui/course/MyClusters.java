@@ -3,15 +3,19 @@ package dev.vitrine.ui.course;
 import static dev.vitrine.support.text.Texts.english;
 import static dev.vitrine.support.text.Texts.say;
 
-import dev.vitrine.cluster.live.ClusterException;
+import dev.vitrine.cluster.live.files.WholeFile;
 import dev.vitrine.run.saved.ClusterFile;
 import dev.vitrine.run.saved.KeptCluster;
 import dev.vitrine.run.saved.KeptClusters;
+import dev.vitrine.run.saved.StoredCluster;
 import dev.vitrine.support.output.OutputKind;
 import dev.vitrine.ui.common.Commands;
 import dev.vitrine.ui.common.FilePrompt;
 import dev.vitrine.ui.common.Notifications;
+import dev.vitrine.ui.common.UnsavedWork;
+import dev.vitrine.ui.model.Futures;
 import dev.vitrine.ui.run.CurrentSession;
+import dev.vitrine.ui.run.Session;
 
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
@@ -22,7 +26,9 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /// Continues, saves, opens and deletes the clusters of free play. On the JavaFX thread.
@@ -42,7 +48,7 @@ public final class MyClusters {
 
     private final Optional<KeptClusters> kept;
     private final Sessions sessions;
-    private final Lessons lessons;
+    private final FreePlay freePlay;
     private final CurrentSession current;
     private final FilePrompt files;
     private final Commands commands;
@@ -51,15 +57,14 @@ public final class MyClusters {
 
     public MyClusters(
             ClusterChoice choice,
-            Sessions sessions,
-            Lessons lessons,
+            FreePlay freePlay,
             CurrentSession current,
             FilePrompt files,
             Commands commands,
             Notifications notifications) {
         this.kept = choice.kept();
-        this.sessions = sessions;
-        this.lessons = lessons;
+        this.sessions = freePlay.sessions();
+        this.freePlay = freePlay;
         this.current = current;
         this.files = files;
         this.commands = commands;
@@ -112,7 +117,7 @@ public final class MyClusters {
                         return free.plan();
                     }
                 },
-                _ -> lessons.continueCluster(folder));
+                _ -> freePlay.continueWith(StoredCluster.kept(folder)));
     }
 
     public void delete(Path folder) {
@@ -133,18 +138,52 @@ public final class MyClusters {
             Path to = files.toWrite(OutputKind.CLUSTER, FILES, "my" + ClusterFile.SUFFIX);
             if (to != null) {
                 notifications.progress(say("Saving %s …", to.getFileName()));
-                commands.ask(
-                        () -> {
-                            ClusterFile.save(now.cluster(), now.plan().orElseThrow(), to);
-                            return to;
-                        },
-                        _ -> {
+                Futures.whenDone(
+                        current.attempt(on -> write(on, to)),
+                        (_, failure) -> {
                             notifications.progressEnded();
-                            notifications.info(say("Saved: %s", to));
-                        },
-                        notifications::failed);
+                            if (failure == null) {
+                                notifications.info(say("Saved: %s", to));
+                            } else {
+                                notifications.error(String.valueOf(failure.getMessage()));
+                            }
+                        });
             }
         });
+    }
+
+    private static void write(Session from, Path to) {
+        ClusterFile.save(from.cluster(), from.plan().orElseThrow(), to);
+    }
+
+    /// The running cluster of free play, as work that may not be saved.
+    public UnsavedWork.Source running() {
+        return new UnsavedWork.Source() {
+            @Override
+            public Optional<String> failure() {
+                return sessions.whyNotSaved()
+                        .map(why ->
+                                say("Your changes to this cluster are lost when it ends. %s", why));
+            }
+
+            @Override
+            public void save() {
+                Session now = current.session();
+                if (now != null && now.whyNotSaved().isPresent()) {
+                    now.changePlan(UnaryOperator.identity());
+                }
+            }
+
+            @Override
+            public UnsavedWork.Copy copy() {
+                Session now = Objects.requireNonNull(current.session());
+                return folder -> {
+                    Path to = WholeFile.unusedName(folder, "cluster-unsaved", ClusterFile.SUFFIX);
+                    write(now, to);
+                    return List.of(to);
+                };
+            }
+        };
     }
 
     public void open() {
@@ -158,19 +197,14 @@ public final class MyClusters {
     void open(Path from, Runnable otherwise) {
         notifications.progress(say("Opening %s …", from.getFileName()));
         commands.ask(
-                () -> ClusterFile.open(from, kept.orElseThrow(MyClusters::noFolder)),
-                folder -> {
+                () -> StoredCluster.open(from, kept),
+                opened -> {
                     notifications.progressEnded();
-                    lessons.continueCluster(folder);
+                    freePlay.continueWith(opened);
                 },
                 failure -> {
                     otherwise.run();
                     notifications.failed(failure);
                 });
-    }
-
-    private static ClusterException noFolder() {
-        return new ClusterException(
-                say("Vitrine has no folder for its clusters, so it cannot open one."));
     }
 }

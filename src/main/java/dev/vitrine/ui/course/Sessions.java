@@ -23,8 +23,10 @@ import dev.vitrine.run.player.StepSkip;
 import dev.vitrine.run.player.replay.PuzzleAttempt;
 import dev.vitrine.run.saved.ClusterPlan;
 import dev.vitrine.run.saved.KeptCluster;
+import dev.vitrine.run.saved.StoredCluster;
 import dev.vitrine.ui.common.Commands;
 import dev.vitrine.ui.common.Notifications;
+import dev.vitrine.ui.course.ProgressEvent.Achievement;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.PortOffer;
 import dev.vitrine.ui.model.StartingPoint;
@@ -55,7 +57,7 @@ import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /// Starts and replaces the running cluster: for free play, a lesson or a fork. There is one at a
-/// time.
+/// time. It does not change the [Mode]: [Modes] calls it after the change.
 ///
 /// ```text
 /// starting ──► a session for free play ⇄ a session for a lesson ──► closed
@@ -74,6 +76,8 @@ public final class Sessions {
     private final CurrentSession current;
     private final TimeTravel travel;
     private final LessonFocus focus;
+    private final Modes modes;
+    private final Consumer<ProgressEvent> progress;
     private final SessionSwitch sessionSwitch = new SessionSwitch();
 
     /// The current lesson; null in free play.
@@ -105,7 +109,9 @@ public final class Sessions {
             Notifications notifications,
             Commands commands,
             CurrentSession current,
-            LessonFocus focus) {
+            LessonFocus focus,
+            Modes modes,
+            Consumer<ProgressEvent> progress) {
         this.options = options;
         this.choice = choice;
         this.view = view;
@@ -116,6 +122,8 @@ public final class Sessions {
         this.current = current;
         this.travel = view.travel();
         this.focus = focus;
+        this.modes = modes;
+        this.progress = progress;
         view.stage().setOnPick(this::picked);
         view.setOnRefusal(this::refused);
     }
@@ -145,11 +153,18 @@ public final class Sessions {
     /// Runs something that ends the running cluster. Asks first if the user's own work would be
     /// deleted with it.
     public void askBeforeEnd(Runnable ending) {
-        if (hasWork() && kept().isEmpty()) {
+        if (hasWork() && (kept().isEmpty() || whyNotSaved().isPresent())) {
             discardQuestion.accept(ending);
         } else {
             ending.run();
         }
+    }
+
+    /// Why the user's work in free play would not be there tomorrow; empty if it would.
+    Optional<String> whyNotSaved() {
+        return Optional.ofNullable(current.session())
+                .flatMap(Session::whyNotSaved)
+                .filter(_ -> hasWork());
     }
 
     /// Looks for what the user has done outside the window's controls, and for new topics and
@@ -190,7 +205,6 @@ public final class Sessions {
     public void show(Recording run) {
         int none = leave();
         notifications.progressEnded();
-        lessonModel.leave();
         view.show(new RecordedRun(run));
         bar.breadcrumb(() ->
                 run.title().isEmpty() ? say("Recorded run") : say("Recorded run: %s", run.title()));
@@ -198,10 +212,9 @@ public final class Sessions {
     }
 
     /// Ends the running cluster, and shows one that somebody else runs.
-    public void watch(WatchedRun run, EventHub hub) {
+    void watch(WatchedRun run, EventHub hub) {
         int none = leave();
         notifications.progressEnded();
-        lessonModel.leave();
         watched = run;
         view.attach(hub, null);
         view.show(run);
@@ -220,19 +233,20 @@ public final class Sessions {
     public Runnable end() {
         int none = leave();
         notifications.progressEnded();
-        lessonModel.leave();
         view.attach(new EventHub(), null);
         Runnable ending = () -> sessionSwitch.end(none);
         commands.run(ending);
         return ending;
     }
 
-    /// Starts free play with other timings, if the running cluster may end.
-    public void playFreely(TimingPreset with) {
-        askBeforeEnd(() -> {
-            freePlay = with;
-            playFreely(startingPoint == null ? usualStart() : startingPoint);
-        });
+    /// Free play has these timings from its next start on.
+    void setTimings(TimingPreset timings) {
+        freePlay = timings;
+    }
+
+    /// How the running cluster of free play began, or else how a new one begins.
+    StartingPoint startingPoint() {
+        return startingPoint == null ? usualStart() : startingPoint;
     }
 
     /// Ends the running cluster and starts one for free play.
@@ -249,16 +263,14 @@ public final class Sessions {
 
     /// @param start only the empty one opens the stored data that the user has named
     void playFreely(StartingPoint start) {
-        lessonModel.leave();
+
         Path data = start == StartingPoint.EMPTY ? options.data() : null;
         bar.breadcrumb(() -> data == null ? "" : say("Cluster in %s", data));
         ClusterSetup setup = start.setup(choice.setup());
         Topology topology = setup.forWindow().topology();
         TimingPreset timings = freePlay;
         replace(
-                hub ->
-                        new FreePlayStart(setup, this::showError)
-                                .fresh(timings, data, choice.kept(), hub),
+                hub -> new FreePlayStart(setup).fresh(timings, data, choice.kept(), hub),
                 null,
                 null,
                 started -> {
@@ -270,16 +282,20 @@ public final class Sessions {
         startingPoint = start;
     }
 
-    /// Ends the running cluster, and continues one that Vitrine has kept.
-    void continueWith(Path folder) {
-        lessonModel.leave();
+    /// Ends the running cluster, and continues one that is on the disk.
+    void continueWith(StoredCluster stored) {
         bar.breadcrumb(() -> "");
-        FreePlayStart start = new FreePlayStart(choice.setup(), this::showError);
+        FreePlayStart start = new FreePlayStart(choice.setup());
         replace(
-                hub -> start.continued(folder, hub),
+                hub -> start.continued(stored, hub),
                 null,
                 null,
-                started -> fill(started, started.plan().orElseThrow().actions()));
+                started -> {
+                    if (started.kept().isEmpty()) {
+                        changes = new OwnChanges(started.run().executor().actionLog(), true);
+                    }
+                    fill(started, started.plan().orElseThrow().actions());
+                });
     }
 
     private void fill(Session started, List<Action> actions) {
@@ -322,7 +338,7 @@ public final class Sessions {
             playChallenge(lesson, Map.of());
             return;
         }
-        lessonModel.challenge().leave();
+
         TimingPreset timings = timingsOf(lesson);
         bar.breadcrumbOfLesson(lesson.title());
         playLesson(
@@ -337,9 +353,10 @@ public final class Sessions {
 
     /// A puzzle is free play with rules and a goal. It cannot be forked, and is not kept.
     private void playPuzzle(Lesson lesson) {
-        lessonModel.leave();
+
         bar.breadcrumbOfLesson(lesson.title());
         ClusterSetup ports = choice.setup();
+        Consumer<Achievement> achieved = reporter();
         replace(
                 hub ->
                         Session.open(
@@ -355,22 +372,33 @@ public final class Sessions {
                                 PuzzleAttempt.on(
                                         started.player().orElseThrow(),
                                         state ->
-                                                Platform.runLater(
-                                                        () -> showAttempt(started, state))),
+                                                Platform.runLater(() ->
+                                                        showAttempt(started, state, achieved))),
                                 this::failed));
         lessonModel.puzzle().begin(lesson);
-        Objects.requireNonNull(lessonLayout).explore();
     }
 
-    private void showAttempt(Session of, PuzzleAttempt.State state) {
+    private void showAttempt(
+            Session of, PuzzleAttempt.State state, Consumer<Achievement> achieved) {
         if (of == current.session()) {
+            if (state.phase() == PuzzleAttempt.Phase.WON) {
+                achieved.accept(new ProgressEvent.Finished());
+            }
             lessonModel.puzzle().stateProperty().set(state);
         }
     }
 
+    /// Reports for the lesson that is current now, also when the window has left it.
+    private Consumer<Achievement> reporter() {
+        if (modes.current() instanceof Mode.Played played) {
+            return each -> progress.accept(new ProgressEvent(played.file(), played.lesson(), each));
+        }
+        return _ -> {};
+    }
+
     /// Plays the first screen.
     void playWelcome(Lesson lesson) {
-        lessonModel.challenge().leave();
+
         bar.breadcrumbOfLesson(lesson.title());
         playLesson(lesson, timingsOf(lesson), null, (_, begun) -> new WelcomePlay(begun));
     }
@@ -415,6 +443,7 @@ public final class Sessions {
             @Nullable Origin origin,
             BiFunction<Session, LessonPlay, Audience> audience) {
         lessonModel.begin(lesson.title(), List.of());
+        Consumer<Achievement> achieved = reporter();
         EventHub rightHub = new EventHub();
         ClusterSetup ports = choice.setup();
         replace(
@@ -439,6 +468,7 @@ public final class Sessions {
                                         shows.follow(directive);
                                     },
                                     shows.begin(started));
+                    begun.setOnAchievement(achieved);
                     play = begun;
                     started.play(
                             audience.apply(started, begun),
@@ -457,7 +487,7 @@ public final class Sessions {
             TimingPreset timings,
             @Nullable Origin origin,
             Function<Session, Audience> audience) {
-        lessonModel.leave();
+
         bar.breadcrumb(() -> "");
         ClusterSetup ports = choice.setup();
         EventHub rightHub = new EventHub();
@@ -467,7 +497,7 @@ public final class Sessions {
                 replay.sideBySide() == null ? null : rightHub,
                 started -> {
                     keepScript(started, replay.topology(), null);
-                    started.follow(ClusterPlan.of(replay.topology(), timings), this::showError);
+                    started.follow(ClusterPlan.of(replay.topology(), timings));
                     view.showSides(started);
                     started.play(audience.apply(started), this::failed);
                 });
@@ -566,8 +596,12 @@ public final class Sessions {
         }
     }
 
-    /// Detaches the window from the running cluster.
-    ///
+    /// Detaches the window from the running cluster, because its mode ends. The cluster stops when
+    /// the next one starts, or with [#end].
+    public void detach() {
+        leave();
+    }
+
     /// @return the number of the next request
     private int leave() {
         if (hasWork()) {
@@ -580,7 +614,7 @@ public final class Sessions {
             lessonLayout.showOneCluster();
         }
         bar.ports(PortOffer.NONE);
-        lessonModel.puzzle().leave();
+
         changes = null;
         startingPoint = null;
         if (play != null) {
@@ -616,15 +650,9 @@ public final class Sessions {
 
     /// A lesson explains its own refusals.
     private void refused(Refusal refusal) {
-        if (!isInLesson() && !lessonModel.puzzle().isShown()) {
+        if (modes.played().isEmpty()) {
             notifications.warning(Session.sentence(say(refusal.text())));
         }
-    }
-
-    /// The first screen does not count as a lesson.
-    boolean isInLesson() {
-        return lessonModel.phaseProperty().get() != LessonModel.Phase.IDLE
-                && lessonModel.welcomeProperty().get() == null;
     }
 
     /// Ends the running cluster for good. Blocks until it has ended.

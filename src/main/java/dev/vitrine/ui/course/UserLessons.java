@@ -46,7 +46,7 @@ public final class UserLessons {
     private static final ExtensionFilter COURSE =
             new ExtensionFilter(english("Course"), "*.zip", "*.json");
 
-    private final Lessons lessons;
+    private final LessonList lessons;
     private final TimeTravel travel;
     private final FilePrompt files;
     private final BiConsumer<List<String>, Runnable> question;
@@ -60,7 +60,7 @@ public final class UserLessons {
 
     /// @param question names what a lesson leaves out, and runs its argument if the user agrees
     public UserLessons(
-            Lessons lessons,
+            LessonList lessons,
             TimeTravel travel,
             FilePrompt files,
             BiConsumer<List<String>, Runnable> question,

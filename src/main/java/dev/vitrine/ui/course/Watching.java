@@ -19,33 +19,26 @@ import java.util.concurrent.CompletableFuture;
 
 /// Asks for a cluster to watch. The running one ends only after the other one has answered.
 public record Watching(
-        Sessions sessions,
-        Lessons lessons,
-        AddPopovers popovers,
-        FilePrompt files,
-        Commands commands) {
+        FreePlay freePlay, AddPopovers popovers, FilePrompt files, Commands commands) {
     private static final ExtensionFilter SETTINGS =
             new ExtensionFilter(english("Settings of a client"), "*");
 
     public void ask(Node button) {
-        sessions.askBeforeEnd(() ->
-                popovers.watch(
-                        sessions.watched()
-                                .map(WatchedRun::target)
-                                .orElse(Target.of("localhost:" + ClusterSetup.KAFKA_PORT)),
-                        button,
-                        () -> Optional.ofNullable(files.toRead(SETTINGS)),
-                        this::start));
+        freePlay.modes()
+                .askBeforeEnd(() ->
+                        popovers.watch(
+                                freePlay.sessions()
+                                        .watched()
+                                        .map(WatchedRun::target)
+                                        .orElse(Target.of("localhost:" + ClusterSetup.KAFKA_PORT)),
+                                button,
+                                () -> Optional.ofNullable(files.toRead(SETTINGS)),
+                                this::start));
     }
 
     private CompletableFuture<?> start(Target target) {
         CompletableFuture<WatchedRun> connected = commands.ask(() -> new WatchedRun(target));
-        Futures.onSuccess(
-                connected,
-                run -> {
-                    lessons.forgetLesson();
-                    sessions.watch(run, new EventHub());
-                });
+        Futures.onSuccess(connected, run -> freePlay.watch(run, new EventHub()));
         return connected;
     }
 }

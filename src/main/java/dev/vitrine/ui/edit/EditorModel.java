@@ -33,6 +33,9 @@ final class EditorModel implements AutoCloseable {
     private String trouble = "";
     private boolean hasConflict;
 
+    /// Why the last try to write the file has failed; empty if it has not.
+    private String writeFailure = "";
+
     EditorModel(EditedFile file, Runnable onChange) {
         this.file = file;
         this.onChange = onChange;
@@ -169,7 +172,17 @@ final class EditorModel implements AutoCloseable {
     /// @return whether the file has this version now
     boolean save() {
         saving.stop();
-        return attempt(() -> hasConflict = !file.save()) && isSaved();
+        boolean hasWorked = attempt(() -> hasConflict = !file.save());
+        if (hasWorked && trouble.equals(writeFailure)) {
+            trouble = "";
+            onChange.run();
+        }
+        writeFailure = hasWorked ? "" : trouble;
+        return hasWorked && isSaved();
+    }
+
+    Optional<String> whyNotSaved() {
+        return Optional.of(writeFailure).filter(why -> !why.isEmpty());
     }
 
     /// Saves for the last time. A version that cannot go into its file goes beside it.

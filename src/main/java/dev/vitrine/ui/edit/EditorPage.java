@@ -27,6 +27,7 @@ import javafx.scene.layout.VBox;
 
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /// The page of the editor: the list of steps, the picture of one, and its fields. All methods are
@@ -148,6 +149,22 @@ public final class EditorPage extends BorderPane {
 
     public Lesson lesson() {
         return model.document().lesson();
+    }
+
+    public LessonDocument document() {
+        return model.document();
+    }
+
+    /// Saves the changes that wait for it.
+    public void save() {
+        if (!model.isSaved()) {
+            model.save();
+        }
+    }
+
+    /// Why the last try to write the file has failed; empty if the file has all changes.
+    public Optional<String> whyNotSaved() {
+        return model.whyNotSaved();
     }
 
     /// Adds the further steps of a longer version, and shows the first of them.

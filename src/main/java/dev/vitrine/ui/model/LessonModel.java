@@ -123,8 +123,7 @@ public final class LessonModel {
     private final IntegerProperty step = new SimpleIntegerProperty(this, "step");
     private final ObjectProperty<@Nullable Set<Term>> terms =
             new SimpleObjectProperty<>(this, "terms");
-    private final ObjectProperty<AnswerSheet.@Nullable Entry> answer =
-            new SimpleObjectProperty<>(this, "answer");
+
     private final ObjectProperty<@Nullable Ending> ending =
             new SimpleObjectProperty<>(this, "ending");
     private final StringProperty waitsFor = new SimpleStringProperty(this, "waitsFor", "");
@@ -155,12 +154,13 @@ public final class LessonModel {
 
     /// Resets everything for a new lesson.
     public void begin(String lesson, List<String> chapterTitles) {
-        begin(
+        reset(
                 lesson,
                 chapterTitles.stream()
                         .map(chapter -> new Chapter(chapter, Progress.TO_COME, 1))
                         .toList(),
                 null);
+        phase.set(Phase.RUNNING);
         this.lesson.set(null);
     }
 
@@ -170,7 +170,7 @@ public final class LessonModel {
             forgetVotes();
         }
         votedLesson = lesson.id();
-        begin(
+        reset(
                 lesson.title(),
                 (lesson.isChallenge() ? List.<Lesson.Chapter>of() : lesson.chapters())
                         .stream()
@@ -181,11 +181,12 @@ public final class LessonModel {
                                                 each.steps().size()))
                                 .toList(),
                 lesson.knows() == null ? null : new LinkedHashSet<>(lesson.knows()));
+        phase.set(Phase.RUNNING);
         this.lesson.set(lesson);
     }
 
     /// @param known the terms that are explained already; null if the stage shows all labels
-    private void begin(String lesson, List<Chapter> toCome, @Nullable Set<Term> known) {
+    private void reset(String lesson, List<Chapter> toCome, @Nullable Set<Term> known) {
         title.set(lesson);
         next.set("");
         held.set(0);
@@ -197,7 +198,6 @@ public final class LessonModel {
         code.offer(CodePage.NONE);
         enterStep("", List.of());
         chapters.setAll(toCome);
-        phase.set(Phase.RUNNING);
     }
 
     /// Chapter `index`, from 0, starts; the previous ones are done.
@@ -431,11 +431,14 @@ public final class LessonModel {
         phase.set(Phase.FAILED);
     }
 
-    /// Returns to free play.
+    /// Shows no lesson, puzzle, challenge or first screen.
     public void leave() {
-        begin("", List.of());
-        challenge.leave();
         phase.set(Phase.IDLE);
+        reset("", List.of(), null);
+        lesson.set(null);
+        challenge.leave();
+        puzzle.leave();
+        welcome.set(null);
     }
 
     /// A puzzle has the window of free play, so the phase is [Phase#IDLE].
@@ -529,11 +532,6 @@ public final class LessonModel {
     /// The terms that are explained; null if the stage shows all labels.
     public ObjectProperty<@Nullable Set<Term>> termsProperty() {
         return terms;
-    }
-
-    /// The student's latest answer to a question; null for none.
-    public ObjectProperty<AnswerSheet.@Nullable Entry> answerProperty() {
-        return answer;
     }
 
     /// What the student has answered before in the steps that this run skips.

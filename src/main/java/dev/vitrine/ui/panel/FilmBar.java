@@ -157,9 +157,12 @@ public final class FilmBar extends ResponsiveRow {
         }
     }
 
-    private void close() {
-        PanelParts.show(this, false);
-        time.markSpan(0, 0);
+    /// Closes the bar, unless it shows the progress of an export.
+    public void close() {
+        if (!getChildren().contains(stop)) {
+            PanelParts.show(this, false);
+            time.markSpan(0, 0);
+        }
     }
 
     private long here() {

@@ -65,7 +65,12 @@ public final class Session implements AutoCloseable {
     private volatile boolean replaying;
     private volatile @Nullable ClusterPlan plan;
     private @Nullable KeptCluster kept;
-    private volatile Consumer<String> notStored = _ -> {};
+
+    /// Why Vitrine does not keep this cluster of free play; empty if it does, or is not meant to.
+    private volatile String whyNotKept = "";
+
+    /// Why the folder does not have the newest plan; empty if it has.
+    private volatile String whyNotStored = "";
 
     private Session(LiveRun run, @Nullable Player player) {
         this.run = run;
@@ -146,7 +151,21 @@ public final class Session implements AutoCloseable {
 
     /// Empty if Vitrine does not keep this cluster.
     public Optional<KeptCluster> kept() {
-        return Optional.ofNullable(kept);
+        return Optional.ofNullable(kept).filter(_ -> whyNotKept.isEmpty());
+    }
+
+    /// @param why empty if Vitrine keeps this cluster
+    public void setNotKept(String why) {
+        whyNotKept = why;
+    }
+
+    /// Why the user could not continue this cluster as it is now, although Vitrine tries to keep
+    /// it.
+    public Optional<String> whyNotSaved() {
+        return Stream.of(whyNotKept, whyNotStored)
+                .filter(why -> !why.isEmpty())
+                .findFirst()
+                .map(Session::sentence);
     }
 
     /// Empty outside free play.
@@ -155,25 +174,25 @@ public final class Session implements AutoCloseable {
     }
 
     /// From now on [#plan] follows the actions. A kept cluster stores each change.
-    ///
-    /// @param notStored gets a sentence on any thread
-    public void follow(ClusterPlan first, Consumer<String> notStored) {
+    public void follow(ClusterPlan first) {
         plan = first;
-        this.notStored = notStored;
         run.executor()
                 .actionLog()
                 .setListener(done -> changePlan(now -> now.after(done.action(), !done.scripted())));
     }
 
-    /// Only after [#follow].
+    /// Only after [#follow]. It also stores a plan that could not be stored before.
     public synchronized void changePlan(UnaryOperator<ClusterPlan> change) {
         ClusterPlan next = change.apply(plan().orElseThrow());
         boolean isNew = !next.equals(plan);
         plan = next;
-        try {
-            kept().filter(_ -> isNew).ifPresent(folder -> folder.store(next));
-        } catch (ClusterException e) {
-            notStored.accept(sentence(String.valueOf(e.getMessage())));
+        if (isNew || !whyNotStored.isEmpty()) {
+            try {
+                kept().ifPresent(folder -> folder.store(next));
+                whyNotStored = "";
+            } catch (ClusterException e) {
+                whyNotStored = String.valueOf(e.getMessage());
+            }
         }
     }
 
@@ -445,7 +464,7 @@ public final class Session implements AutoCloseable {
                 cluster.discard();
             }
             run.close();
-            kept().ifPresent(KeptCluster::close);
+            Optional.ofNullable(kept).ifPresent(KeptCluster::close);
         } else {
             player.close();
         }

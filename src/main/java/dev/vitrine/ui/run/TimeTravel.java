@@ -193,8 +193,12 @@ public final class TimeTravel implements AutoCloseable {
         return past;
     }
 
-    /// Shows the run at a time, limited to its first and last event.
+    /// Shows the run at a time, limited to its first and last event. A live run without events has
+    /// no past.
     public void goTo(long ms) {
+        if (recording.size() == 0 && !isOver() && branches.shown() == branches.running()) {
+            return;
+        }
         long first = recording.firstMs();
         wantedMs = Math.clamp(ms, first, Math.max(first, recording.lastMs()));
         past = true;

@@ -24,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -169,5 +170,29 @@ final class ClusterFileTest {
                 .hasMessageContaining("No space");
         assertThat(file).hasContent("earlier");
         assertThat(home).isDirectoryNotContaining("glob:**.tmp");
+    }
+
+    @Test
+    void whatAKilledProcessWouldLeaveSaysWhatItIs() throws IOException {
+        WholeFile.write(
+                home.resolve("my.vitrine-cluster"),
+                _ ->
+                        assertThat(home)
+                                .isDirectoryContaining(
+                                        "glob:**unfinished-copy-of-my.vitrine-cluster-*.tmp"));
+    }
+
+    @Test
+    void aValidFileOpensWithoutAFolderForClusters() throws IOException {
+        Path file = Files.write(home.resolve("my"), zip(json(), "node-1/x"));
+        KeptClusters broken = new KeptClusters(file.resolve("clusters"));
+
+        StoredCluster opened = StoredCluster.open(file, Optional.of(broken));
+
+        assertThat(opened.whyNotKept()).startsWith("Cannot write to " + broken.root());
+        try (KeptCluster taken = opened.take()) {
+            assertThat(taken.data().resolve("node-1/x")).exists();
+        }
+        assertThat(opened.folder()).doesNotExist();
     }
 }

@@ -1,0 +1,65 @@
+package dev.vitrine.ui;
+
+import dev.vitrine.lesson.Lesson;
+import dev.vitrine.ui.course.LessonLayout;
+import dev.vitrine.ui.course.Mode;
+import dev.vitrine.ui.course.Modes;
+import dev.vitrine.ui.course.Sessions;
+import dev.vitrine.ui.model.LessonModel;
+import dev.vitrine.ui.panel.FilmBar;
+
+import java.nio.file.Path;
+
+/// What each part of the window does when the mode changes. On the JavaFX thread.
+record ModeParts(
+        Sessions sessions,
+        LessonModel lesson,
+        LessonLayout layout,
+        CourseSwitch course,
+        ExerciseSwitch exercises,
+        EditorSwitch editor,
+        TopBar bar,
+        FilmBar filmBar,
+        Overlays overlays)
+        implements Modes.Parts {
+
+    @Override
+    public void askBeforeEnd(Runnable change) {
+        sessions.askBeforeEnd(change);
+    }
+
+    @Override
+    public void end(Mode old) {
+        // First, so that no event of the old cluster changes what is reset below.
+        sessions.detach();
+        overlays.hide();
+        filmBar.close();
+        lesson.leave();
+        bar.backToLesson("");
+        switch (old) {
+            case Mode.Exercise _ -> exercises.close();
+            case Mode.Editor _ -> editor.leave();
+            case Mode.None _, Mode.Welcome _, Mode.FreePlay _, Mode.Played _ -> {}
+        }
+    }
+
+    /// The first screen and free play can begin behind the page of the course.
+    @Override
+    public void begin(Mode next) {
+        switch (next) {
+            case Mode.Welcome _ -> layout.shownProperty().set(true);
+            case Mode.FreePlay _ -> layout.explore();
+            case Mode.InLesson _, Mode.Challenge _ -> {
+                course.hide();
+                layout.open();
+            }
+            case Mode.Puzzle _ -> {
+                layout.explore();
+                course.hide();
+            }
+            case Mode.Exercise(Path file, Lesson exercise) -> exercises.open(file, exercise);
+            case Mode.Editor _ -> editor.show();
+            case Mode.None _ -> {}
+        }
+    }
+}

@@ -1,0 +1,51 @@
+package dev.vitrine.ui.course;
+
+import dev.vitrine.lesson.Lesson;
+
+import java.nio.file.Path;
+
+/// What the user does in the window. [Modes] has the current value. The page of the course and a
+/// lecture are no modes: the mode goes on behind the first, and within the second.
+public sealed interface Mode {
+
+    /// Before the first mode.
+    record None() implements Mode {}
+
+    /// The first screen.
+    record Welcome() implements Mode {}
+
+    /// All panels, with a cluster of the user, a recorded run or a watched cluster.
+    record FreePlay() implements Mode {}
+
+    /// A mode in which the window's cluster plays a lesson file.
+    sealed interface Played extends Mode {
+        Path file();
+
+        /// As it was read from the file.
+        Lesson lesson();
+    }
+
+    record InLesson(Path file, Lesson lesson) implements Played {}
+
+    record Puzzle(Path file, Lesson lesson) implements Played {}
+
+    /// Also the challenge that follows a won puzzle. It has the file of that puzzle.
+    record Challenge(Path file, Lesson lesson) implements Played {}
+
+    /// The page of an exercise, or the panels that were opened from it.
+    record Exercise(Path file, Lesson lesson) implements Mode {}
+
+    /// The editor, or the panels in which it records more steps.
+    record Editor(Path file) implements Mode {}
+
+    /// The mode in which a file starts.
+    static Mode of(Path file, Lesson lesson) {
+        if (lesson.isExercise()) {
+            return new Exercise(file, lesson);
+        }
+        if (lesson.isPuzzle()) {
+            return new Puzzle(file, lesson);
+        }
+        return lesson.isChallenge() ? new Challenge(file, lesson) : new InLesson(file, lesson);
+    }
+}

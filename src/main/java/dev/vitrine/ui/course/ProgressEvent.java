@@ -1,0 +1,30 @@
+package dev.vitrine.ui.course;
+
+import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.file.AnswerSheet;
+
+import java.nio.file.Path;
+import java.util.Map;
+
+/// Something that a student has achieved. It names its lesson, so it counts for that one whatever
+/// the window shows by then.
+public record ProgressEvent(Path file, Lesson lesson, Achievement achievement) {
+
+    public sealed interface Achievement {}
+
+    /// A step has begun.
+    ///
+    /// @param chapter from 1, like `step`
+    public record StepReached(int chapter, int step) implements Achievement {}
+
+    public record Answered(AnswerSheet.Entry answer) implements Achievement {}
+
+    /// The last step of a lesson has ended, or a puzzle is won.
+    public record Finished() implements Achievement {}
+
+    /// These settings have passed the test of a challenge.
+    public record Solved(Map<String, String> settings) implements Achievement {}
+
+    /// All tests of an exercise have a result.
+    public record Tested(int passed) implements Achievement {}
+}
