@@ -1,0 +1,369 @@
+package dev.vitrine.ui;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.vitrine.UnexpectedErrors;
+import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.ui.common.ScaledRoot;
+import dev.vitrine.ui.common.WindowPreferences;
+import dev.vitrine.ui.course.StartOptions;
+import dev.vitrine.ui.model.LessonModel;
+import dev.vitrine.ui.model.LessonModel.Phase;
+import dev.vitrine.ui.run.Session;
+
+import javafx.geometry.BoundingBox;
+import javafx.geometry.Bounds;
+import javafx.scene.Node;
+import javafx.scene.Scene;
+import javafx.scene.control.ButtonBase;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
+import javafx.scene.control.TextInputControl;
+import javafx.scene.input.KeyCode;
+import javafx.stage.FileChooser.ExtensionFilter;
+import javafx.stage.PopupWindow;
+import javafx.stage.Stage;
+import javafx.stage.Window;
+import javafx.util.Subscription;
+
+import org.controlsfx.control.NotificationPane;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+
+/// A user who visits one mode after the other, and makes random inputs there without waiting for
+/// their effects. Between the inputs it checks what must always hold.
+final class RandomUser implements AutoCloseable {
+    /// Lessons that start no program, and between them have most parts of the lesson view.
+    private static final String[] SHIPPED = {
+        "why-kafka",
+        "acks-side-by-side",
+        "cut-off-leader",
+        "break-two-leaders",
+        "challenge-lost-payments"
+    };
+
+    /// They must be in the window whenever they are shown.
+    private static final Set<String> MAIN_CONTROLS =
+            Set.of(
+                    "main-button",
+                    "time-slider",
+                    "time-pause",
+                    "time-live",
+                    "puzzle-again",
+                    "puzzle-prevent",
+                    "run-tests",
+                    "edit-play");
+
+    /// One of them leads on from every screen: the first ones back from a question, the others to
+    /// the course.
+    private static final List<String> WAYS_OUT =
+            List.of(
+                    "discard-cluster",
+                    "unsaved-question-discard",
+                    "all-lessons",
+                    "to-lessons",
+                    "edit-lessons",
+                    "exercise-lessons",
+                    "backToLesson");
+
+    /// More clicks and keys than any screen needs to reach the course.
+    private static final int WAY_OUT_MAX = 12;
+
+    private static final int VISIT_INPUTS_MAX = 250;
+    private static final int BURST_MAX = 6;
+
+    /// How long the user looks at most, before the next input.
+    private static final int LOOK_FRAMES_MAX = 60;
+
+    private final Random random;
+    private final Path files;
+    private final LessonLibrary library;
+    private final WindowPreferences preferences;
+    private final OpenWindow open;
+    private final RandomInputs hands;
+    private final List<String> steps = new ArrayList<>();
+    private int inputs;
+
+    /// The lessons whose end the window has shown. Only used on the JavaFX thread.
+    private final Set<String> earned = new HashSet<>();
+
+    RandomUser(long seed, Path home) throws IOException {
+        random = new Random(seed);
+        files = Files.createDirectories(home.resolve("files"));
+        library = QuickCourse.in(home.resolve("course"), SHIPPED);
+        preferences = WindowPreferences.in(home.resolve("settings/window.properties"));
+        preferences.size(1366, 768);
+        preferences.ownLesson(QuickCourse.copy("lesson", files.resolve("own.json")));
+        StartOptions welcome = new StartOptions(3, 0, null, null, 1, null, null, true, null);
+        open =
+                OpenWindow.of(
+                        () -> new WindowParts(new VitrineWindow(welcome, preferences, library)));
+        hands =
+                Fx.on(() -> {
+                    open.window().files().answer(this::chooseFile);
+                    watchEndings(open.window().lesson());
+                    return new RandomInputs(random, (Stage) open.window().scene().getWindow());
+                });
+    }
+
+    int inputs() {
+        return inputs;
+    }
+
+    List<String> steps() {
+        return steps;
+    }
+
+    private Path chooseFile(ExtensionFilter kind, String suggested) {
+        if (!suggested.isEmpty()) {
+            return files.resolve(suggested);
+        }
+        if (kind.getExtensions().contains("*")) {
+            return files;
+        }
+        // Also a file of the wrong kind.
+        try (Stream<Path> all = Files.list(files)) {
+            List<Path> there = all.filter(Files::isRegularFile).sorted().toList();
+            return there.get(random.nextInt(there.size()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void watchEndings(LessonModel model) {
+        model.phaseProperty()
+                .subscribe(phase -> {
+                    if (phase == Phase.FINISHED) {
+                        earned.add(model.lessonProperty().get().id());
+                    }
+                });
+        model.puzzle()
+                .stateProperty()
+                .subscribe(_ -> {
+                    if (model.puzzle().isWon()) {
+                        earned.add(model.puzzle().lessonProperty().get().id());
+                    }
+                });
+    }
+
+    // ---- inputs ----
+
+    /// Makes random inputs on the screen that is shown, and then goes to another mode.
+    void visit() {
+        boolean stays = random.nextInt(3) > 0;
+        int until = inputs + random.nextInt(VISIT_INPUTS_MAX);
+        while (inputs < until) {
+            for (int i = random.nextInt(BURST_MAX); i >= 0; i--) {
+                input(() -> hands.next(stays));
+            }
+            check();
+            if (random.nextInt(25) == 0) {
+                undoWhilePaused();
+            }
+        }
+        changeMode();
+    }
+
+    private void input(Callable<String> input) {
+        steps.add(Fx.on(input));
+        inputs++;
+    }
+
+    /// Waits for some frames, or until the condition holds.
+    private boolean look(BooleanSupplier condition) {
+        int[] frames = {0};
+        Await.until("some frames", () -> condition.getAsBoolean() || ++frames[0] > LOOK_FRAMES_MAX);
+        return Fx.on(condition::getAsBoolean);
+    }
+
+    private Optional<Node> shown(String id) {
+        return RandomInputs.shown(open.window().scene().getRoot())
+                .filter(each -> id.equals(each.getId()) && !each.isDisabled())
+                .findFirst();
+    }
+
+    private void fire(String id) {
+        input(() -> {
+            shown(id).ifPresent(button -> ((ButtonBase) button).fire());
+            return "press " + id;
+        });
+    }
+
+    private void changeMode() {
+        openCourse();
+        int choice = random.nextInt(10);
+        String id =
+                switch (choice) {
+                    case 0, 1, 2 -> "course-explore";
+                    case 3 -> "lesson-first-producer";
+                    case 4 -> "more-own";
+                    case 5 -> "lesson-puzzle-" + random.nextInt(1, 3);
+                    default -> "lesson-" + library.ids().get(random.nextInt(library.ids().size()));
+                };
+        chooseInCourse(id);
+        if (random.nextInt(3) > 0) {
+            look(() ->
+                    open.window().shown().nodes().stream()
+                            .anyMatch(each -> each.isUp() && !each.fenced()));
+            look(() -> !open.window().shown().clients().isEmpty());
+        }
+    }
+
+    private void chooseInCourse(String id) {
+        input(() -> {
+            shown("lesson-search").ifPresent(search -> ((TextInputControl) search).clear());
+            return "clear the search";
+        });
+        if (look(() -> shown(id).isPresent())) {
+            input(() -> {
+                if (shown(id).orElse(null) instanceof MenuButton menu) {
+                    Menus.all(Menus.itemsOf(menu))
+                            .filter(each -> "edit-lesson".equals(each.getId()))
+                            .forEach(MenuItem::fire);
+                } else {
+                    shown(id).ifPresent(button -> ((ButtonBase) button).fire());
+                }
+                return "choose " + id;
+            });
+            fire("discard-cluster");
+        }
+    }
+
+    /// Fails at a dead end.
+    private void openCourse() {
+        for (int i = 0; i < WAY_OUT_MAX; i++) {
+            Optional<String> way =
+                    Fx.on(() -> WAYS_OUT.stream().filter(id -> shown(id).isPresent()).findFirst());
+            if (Fx.on(
+                    () -> open.window().course().isShown() && shown("discard-cluster").isEmpty())) {
+                return;
+            }
+            if (way.isEmpty() || i % 2 == 1) {
+                input(() -> hands.key(KeyCode.ESCAPE, List.of()));
+            } else {
+                fire(way.get());
+            }
+            // The editor tries the recorded steps first.
+            Await.until(
+                    "the end of a try",
+                    () -> !open.window().notifications().shown().matches(".*(twice|zweimal).*"));
+            check();
+        }
+        throw new AssertionError("a dead end: nothing leads to the course");
+    }
+
+    /// An undo that is refused must stay on the button.
+    private void undoWhilePaused() {
+        Session session = Fx.on(() -> open.window().session());
+        if (session == null
+                || Fx.on(() -> shown("undo").isEmpty() || shown("time-pause").isEmpty())) {
+            return;
+        }
+        String refusal = "while time is paused";
+        if (!session.cluster().clock().isPaused()) {
+            fire("time-pause");
+        }
+        if (look(session.cluster().clock()::isPaused)) {
+            String before = Fx.on(this::undoButton);
+            int actions = session.run().executor().actionLog().newest().size();
+            List<String> notices = new ArrayList<>();
+            Subscription listening =
+                    Fx.on(() -> {
+                        open.window().notifications().info("");
+                        return ((NotificationPane) open.window().notifications().pane())
+                                .textProperty()
+                                .subscribe((_, now) -> notices.add(now));
+                    });
+            fire("undo");
+            look(() -> !notices.isEmpty());
+            Fx.on(() -> {
+                listening.unsubscribe();
+                boolean isRefused =
+                        notices.size() == 1
+                                && notices.getFirst().contains(refusal)
+                                && session == open.window().session()
+                                && actions == session.run().executor().actionLog().newest().size();
+                assertThat(isRefused && !undoButton().equals(before))
+                        .as("the refused \"%s\" has left the button", before)
+                        .isFalse();
+                return true;
+            });
+            fire("time-pause");
+        }
+    }
+
+    private String undoButton() {
+        return open.window().scene().lookup("#undo").getAccessibleText();
+    }
+
+    // ---- what must always hold ----
+
+    private void check() {
+        Await.until(
+                "the next frame",
+                () -> {
+                    checkControls();
+                    for (String id : library.ids()) {
+                        assertThat(preferences.work().progress(id).done() && !earned.contains(id))
+                                .as("%s is done, but has not ended", id)
+                                .isFalse();
+                    }
+                    assertThat(
+                                    open.window().lesson().phaseProperty().get() == Phase.IDLE
+                                            && shown("lesson-view").isPresent())
+                            .as("the lesson view has no lesson")
+                            .isFalse();
+                    return true;
+                });
+        UnexpectedErrors.first()
+                .ifPresent(error -> {
+                    throw error;
+                });
+    }
+
+    private void checkControls() {
+        Scene scene = open.window().scene();
+        ScaledRoot.settle(scene);
+        Bounds window = new BoundingBox(-1, -1, scene.getWidth() + 2, scene.getHeight() + 2);
+        RandomInputs.shown(scene.getRoot())
+                .filter(each -> each.getId() != null && MAIN_CONTROLS.contains(each.getId()))
+                .forEach(each -> {
+                    Bounds place = each.localToScene(each.getLayoutBounds());
+                    assertThat(window.contains(place))
+                            .as(
+                                    "%s at %s is in a window of %s x %s",
+                                    each.getId(), place, scene.getWidth(), scene.getHeight())
+                            .isTrue();
+                });
+    }
+
+    /// Goes to an exercise, which has no cluster until its tests run.
+    void rest() {
+        openCourse();
+        chooseInCourse("lesson-first-producer");
+        check();
+    }
+
+    @Override
+    public void close() {
+        Fx.on(() -> {
+            List.copyOf(Window.getWindows()).stream()
+                    .filter(PopupWindow.class::isInstance)
+                    .forEach(Window::hide);
+            return true;
+        });
+        open.close();
+    }
+}
