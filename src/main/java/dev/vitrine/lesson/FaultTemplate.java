@@ -12,6 +12,7 @@ import dev.vitrine.model.fault.Fault;
 import dev.vitrine.model.fault.FaultSyntaxException;
 import dev.vitrine.model.fault.FaultVerb;
 import dev.vitrine.model.fault.FaultVerb.Operands;
+import dev.vitrine.model.fault.IdleFaults;
 import dev.vitrine.model.fault.LinkEnd;
 import dev.vitrine.model.fault.Route;
 import dev.vitrine.model.projection.snapshot.Subject;
@@ -125,7 +126,7 @@ public final class FaultTemplate {
                 FaultVerb verb = FaultVerb.of(word);
                 operands = verb == null ? Operands.NODE : verb.operands();
             } else if ((operands.endWithTime() && end == text.length())
-                    || (operands == Operands.ROUTE_AND_ERROR && hasWholeRoute(parts))) {
+                    || (operands.mayNameApi() && hasWholeRoute(parts))) {
                 parts.add(new Part.Word(word));
             } else if (operands.mayNameClient() && isClient(word, symbols)) {
                 parts.add(new Part.Client(word));
@@ -202,7 +203,7 @@ public final class FaultTemplate {
         return end;
     }
 
-    /// Checks the numbers of brokers and the syntax.
+    /// Checks the numbers of brokers, the syntax, and that the fault can do something.
     private void check(String source, Json.Str from, SymbolTable symbols) {
         for (Part part : parts) {
             if (part instanceof Part.Node(Expression.Constant(Value.Number(long id), Value.Type _))
@@ -216,11 +217,30 @@ public final class FaultTemplate {
                                 + symbols.lastNode());
             }
         }
+        Fault sample;
         try {
-            sample();
+            sample = sample();
         } catch (FaultSyntaxException e) {
             throw new LessonFileException(source, from.at(), String.valueOf(e.getMessage()));
         }
+        IdleFaults.ANY_ROLES
+                .why(sample)
+                .ifPresent(why -> {
+                    throw new LessonFileException(source, from.at(), why.toString());
+                });
+        if (sample instanceof Fault.Hold(Route route) && !exists(route.partition(), symbols)) {
+            throw new LessonFileException(
+                    source, from.at(), "there is no partition " + route.partition());
+        }
+    }
+
+    /// A lesson does not list Kafka's own topics.
+    private static boolean exists(String partition, SymbolTable symbols) {
+        int dash = partition.lastIndexOf('-');
+        return partition.isEmpty()
+                || partition.startsWith("__")
+                || Integer.parseInt(partition.substring(dash + 1))
+                        < symbols.partitions().getOrDefault(partition.substring(0, dash), 0);
     }
 
     /// A fault of the same kind, on the same API and clients. Its brokers mean nothing.

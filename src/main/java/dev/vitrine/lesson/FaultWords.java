@@ -33,6 +33,12 @@ final class FaultWords {
                     say("We cut %s off from everybody.", names.apply(it.from().node()));
             case Fault.Heal it when isNode(it.from()) && it.to().equals(LinkEnd.ANY) ->
                     say("We reconnect %s.", names.apply(it.from().node()));
+            case Fault.Hold(Route route)
+                    when isNode(route.from()) && !route.partition().isEmpty() ->
+                    say("Broker %s stops copying %s.", route.from().node(), route.partition());
+            case Fault.Release(Route route)
+                    when isNode(route.from()) && !route.partition().isEmpty() ->
+                    say("Broker %s copies %s again.", route.from().node(), route.partition());
             case Fault.Hold(Route route) when isCopying(route) ->
                     say(
                             "Broker %s stops copying from broker %s.",

@@ -169,7 +169,11 @@ final class Gate {
             FrameInfo info = frame.info;
             if (conditions.paused
                     || conditions.links.isHeld(
-                            info.apiKey, info.asker(), info.asked(), info.toController)) {
+                            info.apiKey,
+                            info.asker(),
+                            info.asked(),
+                            info.toController,
+                            info.isAnswer)) {
                 return HELD;
             }
         }
@@ -252,7 +256,12 @@ final class Gate {
         FrameInfo info = head.info;
         boolean isOnIt =
                 route.equals(Route.ALL)
-                        || route.covers(info.apiKey, info.asker(), info.asked(), info.toController);
+                        || route.holds(
+                                info.apiKey,
+                                info.asker(),
+                                info.asked(),
+                                info.toController,
+                                info.isAnswer);
         return isOnIt && untilMs(head, conditions) != 0 ? head.number : 0;
     }
 

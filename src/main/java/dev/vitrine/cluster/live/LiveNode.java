@@ -521,6 +521,11 @@ final class LiveNode {
         }
 
         @Override
+        public boolean stopsCopying(String topic, int partition, int leader) {
+            return network.links().holdsPartition(topic, partition, id(), leader);
+        }
+
+        @Override
         public boolean usesMachineTime(String clientId) {
             return !network.ownClients().has(clientId);
         }

@@ -39,7 +39,7 @@ final class Fetcher {
     /// The pause after a first failure.
     private static final int FIRST_PAUSE_MS = 20;
 
-    /// After this time a throttled partition looks at the limit again.
+    /// After this time a partition that a throttle or a fault stops is looked at again.
     private static final int THROTTLED_PAUSE_MS = 100;
 
     private static final class Follow {
@@ -149,7 +149,8 @@ final class Fetcher {
     private boolean fetch(Leader leader, long now) {
         NavigableMap<PartitionId, FetchState> asked = new TreeMap<>();
         leader.follows.forEach((key, follow) -> {
-            if (throttle.isOn() && follow.pausedUntilMs <= now && isHeldBack(follow)) {
+            if (follow.pausedUntilMs <= now
+                    && (isStopped(follow) || (throttle.isOn() && isHeldBack(follow)))) {
                 follow.pausedUntilMs = now + THROTTLED_PAUSE_MS;
             }
             if (follow.pausedUntilMs <= now) {
@@ -181,6 +182,11 @@ final class Fetcher {
                         socketTimeoutMs),
                 response -> onAnswer(leader, asked, response));
         return true;
+    }
+
+    private boolean isStopped(Follow follow) {
+        Assignment its = follow.partition.assignment();
+        return env.host().stopsCopying(its.topic(), its.partition(), its.leader());
     }
 
     /// A follower that is in the ISR, or has all committed records, is never throttled.
@@ -231,7 +237,7 @@ final class Fetcher {
             PartitionData data) {
         Follow follow = leader.follows.get(key);
         FetchState state = asked.get(key);
-        if (follow == null || state == null) {
+        if (follow == null || state == null || isStopped(follow)) {
             leader.session.restart();
             return;
         }

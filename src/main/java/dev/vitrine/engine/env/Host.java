@@ -14,6 +14,11 @@ public interface Host {
         return "";
     }
 
+    /// Whether a fault keeps this node from copying one partition from its leader.
+    default boolean stopsCopying(String topic, int partition, int leader) {
+        return false;
+    }
+
     /// Whether a client waits by [Clock#machineMs]. The application's own clients use the cluster's
     /// time.
     default boolean usesMachineTime(String clientId) {

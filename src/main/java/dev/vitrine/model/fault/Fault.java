@@ -417,7 +417,9 @@ public sealed interface Fault {
     }
 
     /// Holds requests on a route, and everything behind them on their connection, until a
-    /// [Release]. The responses to requests that a node already has are held too.
+    /// [Release]. The responses to requests that a node already has are held too. A route to
+    /// clients holds only responses. A route with a partition holds no frame: the follower leaves
+    /// that partition out of its fetches.
     record Hold(Route route) implements OfLinks {
         @Override
         public FaultDescription description(IntFunction<Message> names) {
@@ -522,7 +524,7 @@ public sealed interface Fault {
     ///
     /// ```text
     /// delay FETCH 2->1 50..300   cut checkout 2   drop FETCH billing-1->any   heal
-    /// hold 2->1   hold FETCH 2->1 controller   release
+    /// hold 2->1   hold FETCH 2->1 controller   hold FETCH 2->1 orders-0   release
     /// deliver   deliver #17   swallow #17   delay #17 500
     /// ```
     ///

@@ -77,14 +77,21 @@ final class FaultReader {
 
     Fault corrupt() {
         expect(2, "a node number and a partition: corrupt 2 orders-0");
-        String name = parts.get(1);
+        String name = partition(parts.get(1));
+        int dash = name.lastIndexOf('-');
+        return new Fault.Corrupt(
+                node(parts.get(0)),
+                name.substring(0, dash),
+                Integer.parseInt(name.substring(dash + 1)));
+    }
+
+    private String partition(String name) {
         int dash = name.lastIndexOf('-');
         if (dash < 1 || !TOPIC.matcher(name.substring(0, dash)).matches()) {
             throw new FaultSyntaxException(
-                    "corrupt takes a partition such as orders-0, not \"" + name + "\"");
+                    verb + " takes a partition such as orders-0, not \"" + name + "\"");
         }
-        long partition = number(name.substring(dash + 1), 0, Integer.MAX_VALUE);
-        return new Fault.Corrupt(node(parts.get(0)), name.substring(0, dash), (int) partition);
+        return name.substring(0, dash + 1) + number(name.substring(dash + 1), 0, Integer.MAX_VALUE);
     }
 
     private int millis(String text) {
@@ -190,6 +197,7 @@ final class FaultReader {
         }
         List<String> ends =
                 new ArrayList<>(List.of(String.join(" ", parts).split("\\s*->\\s*|\\s+")));
+        String partition = ends.size() == 4 ? partition(ends.removeLast()) : "";
         boolean namesApi =
                 ends.size() == 3 || (!ends.isEmpty() && RequestNames.isApi(ends.getFirst()));
         String api = namesApi ? RequestNames.nameOf(ends.removeFirst()) : "";
@@ -199,7 +207,24 @@ final class FaultReader {
         LinkEnd from = LinkEnd.parse(ends.get(0));
         LinkEnd to = LinkEnd.parse(ends.get(1));
         checkEnds(from, to);
-        return new Route(api, from, to, toController);
+        Route route = new Route(api, from, to, toController, partition);
+        if (!partition.isEmpty()) {
+            checkPartition(route);
+        }
+        return route;
+    }
+
+    private void checkPartition(Route route) {
+        String example = ": hold FETCH 2->1 orders-0";
+        if (!verb.equals(FaultVerb.HOLD.text()) && !verb.equals(FaultVerb.RELEASE.text())) {
+            throw new FaultSyntaxException("only hold and release take a partition" + example);
+        }
+        if (!route.api().equals("FETCH")
+                || route.toController()
+                || route.from().isClient()
+                || route.to().isClient()) {
+            throw new FaultSyntaxException("a partition needs FETCH between two brokers" + example);
+        }
     }
 
     // ---- held frames ---------------------------------------------------------------------------

@@ -199,10 +199,23 @@ public record Links(
         return false;
     }
 
-    /// Whether a request from one end to the other is held, or its response on the way back.
-    public boolean isHeld(int apiKey, LinkEnd from, LinkEnd to, boolean atController) {
+    /// Whether a request from one end to the other is held, or the answer to it.
+    public boolean isHeld(
+            int apiKey, LinkEnd asker, LinkEnd asked, boolean atController, boolean isAnswer) {
         for (Fault.Hold hold : holds) {
-            if (hold.route().covers(apiKey, from, to, atController)) {
+            if (hold.route().holds(apiKey, asker, asked, atController, isAnswer)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /// Whether a hold names this partition, so that a follower must leave it out of its fetches.
+    public boolean holdsPartition(String topic, int partition, int follower, int leader) {
+        for (Fault.Hold hold : holds) {
+            Route route = hold.route();
+            if (route.isBetween(LinkEnd.of(follower), LinkEnd.of(leader))
+                    && route.partition().equals(topic + "-" + partition)) {
                 return true;
             }
         }

@@ -12,7 +12,9 @@ import java.util.function.IntFunction;
 /// @param toController whether it includes only frames to the controller listener. Otherwise it
 ///   includes only frames to the broker listener when it names an API, because voters fetch the
 ///   metadata log from the controller listener; without an API it includes both.
-public record Route(String api, LinkEnd from, LinkEnd to, boolean toController) {
+/// @param partition `orders-0`, if it is only the part of a follower's fetches that asks for this
+///   partition. Such a route includes no whole frame. Otherwise empty
+public record Route(String api, LinkEnd from, LinkEnd to, boolean toController, String partition) {
     /// All frames on all links.
     public static final Route ALL = new Route("", LinkEnd.ANY, LinkEnd.ANY, false);
 
@@ -21,6 +23,15 @@ public record Route(String api, LinkEnd from, LinkEnd to, boolean toController) 
         if (!api.isEmpty()) {
             RequestNames.keyOf(api);
         }
+    }
+
+    public Route(String api, LinkEnd from, LinkEnd to, boolean toController) {
+        this(api, from, to, toController, "");
+    }
+
+    /// What a follower fetches of one partition from its leader.
+    public static Route ofCopies(int follower, int leader, String partition) {
+        return new Route("FETCH", LinkEnd.of(follower), LinkEnd.of(leader), false, partition);
     }
 
     /// All frames from one end to another.
@@ -47,7 +58,19 @@ public record Route(String api, LinkEnd from, LinkEnd to, boolean toController) 
     ///
     /// @param apiKey the API key; -1 when it is not known
     public boolean covers(int apiKey, LinkEnd fromEnd, LinkEnd toEnd, boolean atController) {
-        return isBetween(fromEnd, toEnd) && coversListener(atController) && coversApi(apiKey);
+        return partition.isEmpty()
+                && isBetween(fromEnd, toEnd)
+                && coversListener(atController)
+                && coversApi(apiKey);
+    }
+
+    /// Whether a hold of this route stops a request or its answer. A route to clients has only
+    /// answers, because nobody asks a client. Any other route has requests with their answers.
+    public boolean holds(
+            int apiKey, LinkEnd asker, LinkEnd asked, boolean atController, boolean isAnswer) {
+        return to.isClient()
+                ? isAnswer && covers(apiKey, asked, asker, atController)
+                : covers(apiKey, asker, asked, atController);
     }
 
     private boolean coversApi(int apiKey) {
@@ -66,6 +89,7 @@ public record Route(String api, LinkEnd from, LinkEnd to, boolean toController) 
     /// Whether it includes all frames of another route.
     boolean includes(Route other) {
         return (api.isEmpty() || api.equals(other.api))
+                && (partition.isEmpty() || partition.equals(other.partition))
                 && from.includes(other.from)
                 && to.includes(other.to)
                 && (toController == other.toController || (api.isEmpty() && !toController));
@@ -74,6 +98,9 @@ public record Route(String api, LinkEnd from, LinkEnd to, boolean toController) 
     /// Whether it has frames in common with another route.
     boolean meets(Route other) {
         return (api.isEmpty() || other.api.isEmpty() || api.equals(other.api))
+                && (partition.isEmpty()
+                        || other.partition.isEmpty()
+                        || partition.equals(other.partition))
                 && meets(from, other.from)
                 && meets(to, other.to);
     }
@@ -84,6 +111,15 @@ public record Route(String api, LinkEnd from, LinkEnd to, boolean toController) 
 
     /// What people read about its frames: `FETCH from broker 2 to broker 1`, `every request`.
     Message description(IntFunction<Message> names) {
+        if (!partition.isEmpty()) {
+            return Message.of(
+                    "the copying of %s from %s to %s",
+                    partition, to.description(names), from.description(names));
+        }
+        if (to.isClient() && !from.isClient()) {
+            return Message.of(
+                    "the answer to %s", new Route(api, to, from, toController).description(names));
+        }
         List<Object> values = new ArrayList<>();
         if (!api.isEmpty()) {
             values.add(api);
@@ -115,6 +151,7 @@ public record Route(String api, LinkEnd from, LinkEnd to, boolean toController) 
                 + from.text()
                 + "->"
                 + to.text()
+                + (partition.isEmpty() ? "" : " " + partition)
                 + (toController ? " controller" : "");
     }
 }

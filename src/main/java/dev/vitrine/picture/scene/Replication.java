@@ -108,8 +108,13 @@ public record Replication(StageScene scene, PartitionView partition) {
                 && frame.to() != Event.OUTSIDE;
     }
 
-    private static boolean stops(Links links, LinkEnd follower, LinkEnd leader) {
-        return links.isHeld(FETCH, follower, leader, false)
+    private boolean stops(Links links, LinkEnd follower, LinkEnd leader) {
+        return links.isHeld(FETCH, follower, leader, false, false)
+                || links.holdsPartition(
+                        partition.id().topic(),
+                        partition.id().partition(),
+                        follower.node(),
+                        leader.node())
                 || links.isCut(follower, leader)
                 || links.isCut(leader, follower);
     }

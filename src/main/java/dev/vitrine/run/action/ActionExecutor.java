@@ -1,5 +1,7 @@
 package dev.vitrine.run.action;
 
+import static dev.vitrine.support.text.Texts.say;
+
 import dev.vitrine.cluster.live.Cluster;
 import dev.vitrine.cluster.live.ClusterException;
 import dev.vitrine.cluster.live.NodeStatus;
@@ -16,7 +18,9 @@ import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.lesson.expression.SymbolTable;
 import dev.vitrine.lesson.file.ActionReader;
 import dev.vitrine.lesson.json.Json;
+import dev.vitrine.model.fault.Fault;
 import dev.vitrine.model.fault.FaultSyntaxException;
+import dev.vitrine.model.fault.IdleFaults;
 
 import org.jspecify.annotations.Nullable;
 
@@ -287,10 +291,28 @@ public final class ActionExecutor {
         return effect;
     }
 
+    /// A node that does not exist may have any role: the cluster says that it is missing.
+    private Fault checked(Fault fault) {
+        var nodes = cluster.nodes();
+        new IdleFaults(
+                        id ->
+                                nodes.stream()
+                                        .noneMatch(it -> it.node() == id && !it.role().isBroker()),
+                        id ->
+                                nodes.stream()
+                                        .noneMatch(
+                                                it -> it.node() == id && !it.role().isController()))
+                .why(fault)
+                .ifPresent(why -> {
+                    throw new ClusterException(say(why));
+                });
+        return fault;
+    }
+
     private CompletableFuture<Void> begin(Action action) {
         switch (action) {
             case Action.Break(FaultTemplate template) -> {
-                return cluster.apply(template.fault());
+                return cluster.apply(checked(template.fault()));
             }
             case Action.Time(var command) -> {
                 return cluster.apply(command);

@@ -78,7 +78,17 @@ record FrameInspector(Snapshot snapshot, long nowMs, List<Fault> faults) {
                     switch (fault) {
                         case Fault.Hold(Route route) ->
                                 frame.isHeld()
-                                        && covers(route, frame, frame.asker(), frame.asked());
+                                        && (route.to().isClient()
+                                                ? covers(
+                                                        route,
+                                                        frame,
+                                                        frame.sender(),
+                                                        frame.receiver())
+                                                : covers(
+                                                        route,
+                                                        frame,
+                                                        frame.asker(),
+                                                        frame.asked()));
                         case Fault.Delay(Route route, int _, int _) ->
                                 !frame.isHeld()
                                         && covers(route, frame, frame.sender(), frame.receiver());

@@ -102,7 +102,14 @@ record BrokerOffers(Snapshot now, NodeView node) {
         boolean isCut = now.isCutOff(node.id());
         String already = say("It is already cut off.");
         return List.of(
-                Offer.of("cut-from-brokers", say("Cut off from the brokers"), new Faults(cuts))
+                Offer.of(
+                                "cut-from-brokers",
+                                now.nodes().stream()
+                                                .allMatch(each ->
+                                                        each.broker() || each.id() == node.id())
+                                        ? say("Cut off from the brokers")
+                                        : say("Cut off from brokers and controllers"),
+                                new Faults(cuts))
                         .noting(say("Clients still reach it."))
                         .unless(cuts.isEmpty(), say("There is no other broker."))
                         .unless(isCut, already),

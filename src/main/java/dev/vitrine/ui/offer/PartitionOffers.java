@@ -4,7 +4,6 @@ import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.lesson.Action;
 import dev.vitrine.model.fault.Fault;
-import dev.vitrine.model.fault.LinkEnd;
 import dev.vitrine.model.fault.Route;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
@@ -144,33 +143,46 @@ record PartitionOffers(Snapshot now, PartitionView partition) {
         return say("%s has no leader.", partition.id());
     }
 
+    /// The holds of a follower's fetches that name this partition, or no partition.
+    List<Route> heldCopies(int node) {
+        return now.diagnostics().obstacles().linkFaults().stream()
+                .flatMap(each ->
+                        each.fault() instanceof Fault.Hold(Route route)
+                                ? Stream.of(route)
+                                : Stream.empty())
+                .filter(route ->
+                        route.equals(
+                                        Route.ofCopies(
+                                                node, route.to().node(), partition.id().toString()))
+                                || route.equals(Route.ofCopies(node, route.to().node(), "")))
+                .toList();
+    }
+
     private Offer copying(int node) {
-        List<Fault> releases =
-                now.diagnostics().obstacles().linkFaults().stream()
-                        .<Fault>flatMap(each ->
-                                each.fault() instanceof Fault.Hold(Route route)
-                                                && route.equals(fetch(node, route.to()))
-                                        ? Stream.of(new Fault.Release(route))
-                                        : Stream.empty())
-                        .toList();
-        if (!releases.isEmpty()) {
-            return Offer.of("resume-copying", say("Resume its copying"), new Faults(releases));
+        List<Route> held = heldCopies(node);
+        if (!held.isEmpty()) {
+            Offer resume =
+                    Offer.of(
+                            "resume-copying",
+                            say("Resume its copying"),
+                            new Faults(held.stream().<Fault>map(Fault.Release::new).toList()));
+            return held.stream().anyMatch(route -> route.partition().isEmpty())
+                    ? resume.noting(say("The hold has other partitions, too. They go on as well."))
+                    : resume;
         }
         return Offer.of(
                         "stop-copying",
                         say("Stop its copying"),
-                        new Fault.Hold(fetch(node, LinkEnd.of(partition.leader()))))
+                        new Fault.Hold(
+                                Route.ofCopies(
+                                        node, partition.leader(), partition.id().toString())))
                 .noting(
                         say(
-                                "This stops all that broker %s copies from broker %s, because one"
-                                        + " request fetches it all.",
-                                node, partition.leader()))
+                                "Broker %s copies no more of %s from broker %s. Other partitions go"
+                                        + " on.",
+                                node, partition.id(), partition.leader()))
                 .unless(partition.isOffline(), noLeader())
                 .unless(partition.leader() == node, say("Broker %s is the leader.", node))
                 .unless(!now.isUp(node), say("Broker %s is down.", node));
-    }
-
-    private static Route fetch(int follower, LinkEnd leader) {
-        return new Route("FETCH", LinkEnd.of(follower), leader, false);
     }
 }

@@ -89,12 +89,15 @@ public record Remedy(Subject thing, String id, String text) {
         };
     }
 
-    /// One replica of each broker is enough, because one request copies them all.
     private static Stream<Remedy> stoppedCopies(Snapshot now) {
         return now.nodes().stream()
                 .flatMap(node ->
                         now.partitionsOfUsers().stream()
                                 .filter(each -> each.replicas().contains(node.id()))
+                                .filter(each ->
+                                        !new PartitionOffers(now, each)
+                                                .heldCopies(node.id())
+                                                .isEmpty())
                                 .limit(1)
                                 .map(each ->
                                         new Remedy(

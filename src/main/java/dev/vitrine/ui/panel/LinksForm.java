@@ -3,6 +3,7 @@ package dev.vitrine.ui.panel;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.model.fault.Fault;
+import dev.vitrine.model.fault.IdleFaults;
 import dev.vitrine.model.fault.LinkEnd;
 import dev.vitrine.model.fault.Route;
 import dev.vitrine.model.projection.snapshot.FaultText;
@@ -120,7 +121,7 @@ final class LinksForm extends AddForm {
                 ANY.equals(name) ? "" : name,
                 LinkEnd.parse(from.getValue()),
                 LinkEnd.parse(to.getValue()),
-                false);
+                !IdleFaults.isServed(name, false) && IdleFaults.isServed(name, true));
     }
 
     private Fault cut(boolean oneWay) {

@@ -9,6 +9,8 @@ import dev.vitrine.engine.config.Settings;
 import dev.vitrine.engine.env.Environment;
 import dev.vitrine.engine.env.Listener;
 import dev.vitrine.engine.log.MemoryStorage;
+import dev.vitrine.model.fault.Fault;
+import dev.vitrine.model.fault.IdleFaults;
 
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.junit.jupiter.api.Tag;
@@ -60,6 +62,18 @@ class ProtocolPageTest {
                                 node.supportedApis(Listener.CONTROLLER))
                         .text();
         Generated.check(PAGE, page);
+    }
+
+    @Test
+    void faultsKnowWhatEachListenerServes() {
+        for (Listener listener : Listener.values()) {
+            assertThat(Fault.apiNames())
+                    .filteredOn(api -> IdleFaults.isServed(api, listener == Listener.CONTROLLER))
+                    .containsExactlyInAnyOrderElementsOf(
+                            node.supportedApis(listener).stream()
+                                    .map(it -> it.api().name())
+                                    .toList());
+        }
     }
 
     @Test

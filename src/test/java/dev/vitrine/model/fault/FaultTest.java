@@ -52,6 +52,8 @@ class FaultTest {
                 "hold any->any",
                 "hold FETCH 2->1",
                 "hold FETCH 3->1 controller",
+                "hold FETCH 3->1 my-orders-12",
+                "release FETCH 3->any orders-0",
                 "hold PRODUCE clients->any",
                 "hold PRODUCE checkout->2",
                 "hold 3rd.party_app->2 controller",

@@ -55,6 +55,8 @@ class BrokerFaultsTest extends EventsByHand {
                     heal 1 3            | the link between broker 1 and broker 3 works again
                     hold FETCH 2->1     | FETCH from broker 2 to broker 1 is held
                     hold any->any       | every request is held
+                    hold PRODUCE 1->shop      | the answer to PRODUCE from shop to broker 1 is held
+                    hold FETCH 2->1 orders-0  | the copying of orders-0 from broker 1 to broker 2 is held
                     release             | nothing is held any more
                     drop PRODUCE clients->2   | PRODUCE from clients to broker 2 is lost on its way
                     delay FETCH 2->1 50..300  | FETCH from broker 2 to broker 1 is delayed by 50 to 300 ms

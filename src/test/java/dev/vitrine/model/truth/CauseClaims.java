@@ -3,8 +3,10 @@ package dev.vitrine.model.truth;
 import dev.vitrine.engine.event.DeliveryState;
 import dev.vitrine.engine.event.Event;
 import dev.vitrine.engine.event.TransactionState;
+import dev.vitrine.model.fault.Fault;
 import dev.vitrine.model.fault.LinkEnd;
 import dev.vitrine.model.fault.Links;
+import dev.vitrine.model.fault.Route;
 import dev.vitrine.model.projection.snapshot.Subject;
 
 import java.util.Map;
@@ -265,7 +267,10 @@ final class CauseClaims {
         int leader = truth.partition(id).leader();
         return truth.works(follower)
                 && !truth.isCut(LinkEnd.of(follower), leader)
-                && !truth.links().isHeld(1, LinkEnd.of(follower), LinkEnd.of(leader), false);
+                && !truth.links().isHeld(1, LinkEnd.of(follower), LinkEnd.of(leader), false, false)
+                && !truth.links()
+                        .holds()
+                        .contains(new Fault.Hold(Route.ofCopies(follower, leader, id)));
     }
 
     /// Whether a write with acks=all may have to wait.

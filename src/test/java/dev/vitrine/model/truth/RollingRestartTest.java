@@ -22,7 +22,7 @@ final class RollingRestartTest {
             for (String line :
                     List.of(
                             "{'createTopic':{'name':'orders','replicas':[[1,2],[2,3]],'settings':{'min.insync.replicas':'1'}}}",
-                            "delay ALTER_PARTITION any->any 200",
+                            "delay ALTER_PARTITION any->any controller 200",
                             "{'configure':{'allBrokers':true,'setting':'log.retention.check.interval.ms','value':'1000'}}")) {
                 assertThat(play.act(line).join()).as("%s", play.log).isTrue();
             }

@@ -99,6 +99,13 @@ final class ActionExecutorTest {
     }
 
     @Test
+    void faultThatCanDoNothingIsRefused() {
+        assertThatThrownBy(() -> execute("hold BROKER_HEARTBEAT 2->1"))
+                .hasMessageContaining("write controller after the link");
+        assertThat(run.cluster().faults()).isEmpty();
+    }
+
+    @Test
     void recordsByHandGoToThePartitionsInTurnAndARefusalIsSaid() {
         execute(
                 "{ \"createTopic\": { \"name\": \"orders\", \"partitions\": 2,"

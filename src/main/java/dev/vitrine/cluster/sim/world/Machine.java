@@ -389,6 +389,11 @@ public final class Machine {
         }
 
         @Override
+        public boolean stopsCopying(String topic, int partition, int leader) {
+            return world.network().links().holdsPartition(topic, partition, id, leader);
+        }
+
+        @Override
         public String chosenError(int apiKey, String clientId) {
             Network network = world.network();
             Fault.Fail fail =

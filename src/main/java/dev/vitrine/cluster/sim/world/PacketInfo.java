@@ -51,11 +51,11 @@ record PacketInfo(int apiKey, LinkEnd from, LinkEnd to, boolean toController, bo
     boolean isOn(Route route) {
         return !equals(NONE)
                 && (route.equals(Route.ALL)
-                        || route.covers(apiKey, asker(), asked(), toController));
+                        || route.holds(apiKey, asker(), asked(), toController, isAnswer));
     }
 
     boolean isHeld(Links links) {
-        return links.isHeld(apiKey, asker(), asked(), toController);
+        return links.isHeld(apiKey, asker(), asked(), toController, isAnswer);
     }
 
     Fault.@Nullable Delay delayedBy(Links links) {

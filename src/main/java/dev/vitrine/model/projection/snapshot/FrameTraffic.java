@@ -111,7 +111,8 @@ public record FrameTraffic(
                                         each.apiKey(),
                                         each.asker(),
                                         each.asked(),
-                                        each.toController()))
+                                        each.toController(),
+                                        each.isAnswer()))
                 .toList();
     }
 

@@ -2,6 +2,7 @@ package dev.vitrine.model.projection.wait;
 
 import dev.vitrine.engine.event.Event;
 import dev.vitrine.engine.event.InjectedErrors;
+import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.model.fault.Fault;
 import dev.vitrine.model.fault.LinkEnd;
 import dev.vitrine.model.fault.Links;
@@ -77,6 +78,18 @@ public final class NodeWaits {
         return blocked(asker, LinkEnd.of(broker), false, apis);
     }
 
+    /// The faults that keep a follower from copying a partition.
+    List<Wait> notCopying(int follower, int leader, TopicPartition id) {
+        List<Wait> found = new ArrayList<>(blocked(LinkEnd.of(follower), leader, RequestApi.FETCH));
+        found.addAll(
+                faults(
+                        new RequestApi[] {RequestApi.FETCH},
+                        (links, _) ->
+                                links.holdsPartition(
+                                        id.topic(), id.partition(), follower, leader)));
+        return found;
+    }
+
     private List<Wait> blocked(
             LinkEnd asker, LinkEnd asked, boolean atController, RequestApi... apis) {
         return faults(
@@ -84,7 +97,7 @@ public final class NodeWaits {
                 (links, key) ->
                         links.isCut(asker, asked)
                                 || links.isCut(asked, asker)
-                                || links.isHeld(key, asker, asked, atController)
+                                || links.isHeld(key, asker, asked, atController, true)
                                 || links.drop(key, asker, asked, atController) != null
                                 || links.drop(key, asked, asker, atController) != null);
     }

@@ -2,12 +2,10 @@ package dev.vitrine.model.projection.wait;
 
 import dev.vitrine.engine.event.Event.LogTransaction;
 import dev.vitrine.engine.event.TransactionState;
-import dev.vitrine.model.fault.LinkEnd;
 import dev.vitrine.model.projection.fold.SettingsFold;
 import dev.vitrine.model.projection.fold.TopicsFold;
 import dev.vitrine.model.projection.snapshot.ClusterChange.Kind;
 import dev.vitrine.model.projection.snapshot.OffsetsTopic;
-import dev.vitrine.model.projection.snapshot.RequestApi;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
@@ -186,7 +184,7 @@ public record PartitionWaits(Snapshot snapshot, NodeWaits nodes) {
 
     private List<Wait> notCopying(PartitionView partition, int follower) {
         return nodes.works(follower)
-                ? nodes.blocked(LinkEnd.of(follower), partition.leader(), RequestApi.FETCH)
+                ? nodes.notCopying(follower, partition.leader(), partition.id())
                 : nodes.stalled(follower);
     }
 

@@ -100,7 +100,7 @@ public record Countdowns(StageScene scene) {
         return obstacles().linkFaults().stream()
                 .filter(each -> {
                     Links links = Links.CLEAR.with(each.fault());
-                    return links.isHeld(HEARTBEAT, from, to, false) || links.isCut(from, to);
+                    return links.isHeld(HEARTBEAT, from, to, false, false) || links.isCut(from, to);
                 })
                 .mapToLong(LinkFault::sinceMs)
                 .min();

@@ -154,8 +154,13 @@ public record HeldFrames(
         Links holds = traffic.faults();
         return Stream.of(frame, traffic.first(frame))
                 .filter(Objects::nonNull)
-                .anyMatch(
-                        it -> holds.isHeld(it.apiKey(), it.asker(), it.asked(), it.toController()));
+                .anyMatch(it ->
+                        holds.isHeld(
+                                it.apiKey(),
+                                it.asker(),
+                                it.asked(),
+                                it.toController(),
+                                it.isAnswer()));
     }
 
     /// Counts the waiting frames on the top edge of each node's card.
