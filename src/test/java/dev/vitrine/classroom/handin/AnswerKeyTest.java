@@ -21,7 +21,8 @@ final class AnswerKeyTest {
     private static AnswerKey key(String id) {
         Path file = SHIPPED.find(id).orElseThrow();
         return new AnswerKey(
-                List.of(SHIPPED.read(file), SHIPPED.in("de").read(file)), () -> Map.of("1.3", 1L));
+                List.of(SHIPPED.read(file), SHIPPED.in("de").read(file)),
+                () -> Map.of("1.3", 1L, "1.5", 0L));
     }
 
     @ParameterizedTest
@@ -47,6 +48,28 @@ final class AnswerKeyTest {
         assertThat(key.dependsOnRun(old)).isFalse();
         assertThat(key.judge(answer, old))
                 .contains(new Entry(id, old, question, said, choice, isRight));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    four-cooks     | Why is no order skipped, and none cooked twice? | Commits belong to the whole group. | 1 | true
+                    four-cooks     | Warum wird keine Bestellung ausgelassen oder doppelt gekocht? | Commits gehören der ganzen Gruppe. | 1 | true
+                    four-cooks     | Why is no order skipped, and none cooked twice? | Kafka removes each cooked order.   | 3 | false
+                    three-by-three | Why does the first cook not take over at once?  | A silent cook may only be slow.    | 1 | true
+                    three-by-three | Warum übernimmt der erste Koch nicht sofort?    | Wer schweigt, ist vielleicht nur langsam. | 1 | true
+                    three-by-three | Why does the first cook not take over at once?  | Broker 2 must come back first.     | 2 | false
+                    """)
+    void releasedAnswerCountsAfterItsChoiceGotOtherWords(
+            String id, String question, String said, int choice, boolean isRight) {
+        AnswerKey key = key(id);
+        Entry answer = new Entry(id, "1.5", question, said, choice, !isRight);
+
+        assertThat(key.stepsByText(answer)).containsExactly("1.5");
+        assertThat(key.judge(answer, "1.5"))
+                .contains(new Entry(id, "1.5", question, said, choice, isRight));
     }
 
     @Test
