@@ -307,6 +307,13 @@ final class CourseTest {
         assertThat(early).isEmpty();
     }
 
+    /// One in-sync replica is enough for a new leader. Only the controllers need a majority.
+    @Test
+    void noPuzzleSaysThatALeaderNeedsSeveralBrokers() {
+        assertThat(LESSONS.stream().flatMap(lesson -> textsOfPuzzle(lesson).stream()))
+                .noneMatch(text -> text.matches(".*new leader[^.]*(two brokers|majority).*"));
+    }
+
     /// The term as a word, also in the plural; of `in-sync replicas (ISR)` the part in brackets.
     private static Pattern pattern(Term term) {
         String word = term.word();

@@ -81,6 +81,14 @@ final class PuzzlesTest {
                 .allMatch(each -> of.puzzle().prevention().remedyOf(each.remedy()).isPresent());
     }
 
+    @Test
+    void openTransactionHasASecondRemedy() throws InterruptedException {
+        PuzzleLessons of = read("break-stopped-reader");
+        List<Puzzle.Move> moves = of.puzzle().solutions().getLast().moves();
+        Map<String, String> remedy = Map.of("cook1 isolation.level", "read_uncommitted");
+        play(List.of(of.prevention(new Puzzle.Solution(moves, remedy))), true);
+    }
+
     /// A paused leader answers nobody, so it loses nothing with any setting.
     @Tag(Sweep.ONLY_WHOLE)
     @ParameterizedTest

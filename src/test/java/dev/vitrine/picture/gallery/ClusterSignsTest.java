@@ -159,7 +159,8 @@ final class ClusterSignsTest {
 
         loseMajority();
         assertThat(signs(Sign.WAITING_CHANGE))
-                .containsExactly("new topic “returns”", "no majority: orders-0 gets no new leader");
+                .containsExactly(
+                        "new topic “returns”", "too few controllers: orders-0 gets no new leader");
     }
 
     @Test

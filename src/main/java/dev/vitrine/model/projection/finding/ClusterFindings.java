@@ -85,14 +85,7 @@ record ClusterFindings(Snapshot now, Waits waits) {
                 Majority.isOfBrokers(now)
                         ? tooFewBrokers(silent.size(), voters.size(), areDead)
                         : tooFewControllers(silent.size(), voters.size(), areDead);
-        Message advice =
-                silent.stream().allMatch(NodeView::broker) && areDead
-                        ? Message.of(
-                                Majority.isOfBrokers(now)
-                                        ? "Here the brokers decide by majority. Restart one (↻)."
-                                        : "These brokers are the controllers, too. Restart one"
-                                                + " (↻).")
-                        : Message.EMPTY;
+        Message advice = voters.size() > 1 || areDead ? advice(silent, areDead) : Message.EMPTY;
         return Optional.of(
                 ofNodes(Kind.NO_MAJORITY, silent, text)
                         .decidedBy("", advice)
@@ -100,6 +93,16 @@ record ClusterFindings(Snapshot now, Waits waits) {
     }
 
     /// A single broker is never dead here: another finding reports that all brokers are down.
+    /// Without it a student would think that a leader needs a majority of the brokers.
+    private static Message advice(List<NodeView> silent, boolean areDead) {
+        if (!silent.stream().allMatch(NodeView::broker)) {
+            return Message.EMPTY;
+        }
+        return areDead
+                ? Message.of("These brokers are the controllers, too. Restart one (↻).")
+                : Message.of("These brokers are the controllers, too.");
+    }
+
     private static Message tooFewBrokers(int silent, int all, boolean areDead) {
         return all == 1
                 ? Message.of("The only broker does not answer.")

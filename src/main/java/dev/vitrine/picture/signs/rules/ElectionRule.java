@@ -154,7 +154,7 @@ final class ElectionRule implements SignRule {
                             Sign.WAITING_CHANGE,
                             Ink.DANGER_TEXT,
                             Look.FILLED_PILL,
-                            say("no majority: %s gets no new leader", replica.id()),
+                            say("too few controllers: %s gets no new leader", replica.id()),
                             say("no new leader")));
         } else if (!down.isEmpty() && partition.logEnd() > partition.highWatermark()) {
             int node = down.getFirst();

@@ -119,8 +119,9 @@ public final class QuorumView implements View {
                 isLost ? "NO_QUORUM" : well ? "WELL" : "ELECTION",
                 say(
                         "%s\n"
-                            + "A record is committed when a majority of the voters has it. Electing"
-                            + " a leader also takes a majority.",
+                            + "A metadata record is committed when a majority of the voters has it."
+                            + " Electing the active controller also takes a majority. Partitions"
+                            + " use their ISR instead.",
                         state),
                 new Box(TextCanvas.MARGIN, y - 9, right - TextCanvas.MARGIN, 18),
                 snapshot.controller().isKnown()

@@ -312,7 +312,7 @@ final class NewsTest extends EventsByHand {
         assertThat(headline())
                 .containsExactly(
                         "Two of three brokers are dead, so nobody can choose a new leader.",
-                        "Here the brokers decide by majority. Restart one (↻).");
+                        "These brokers are the controllers, too. Restart one (↻).");
         kill(3);
         assertThat(headline().getFirst())
                 .isEqualTo("All brokers are down, so nobody stores new records.");
