@@ -13,8 +13,9 @@ import java.util.Optional;
 /// [PuzzleLessons] makes what is played.
 ///
 /// @param movesMax a move is one request of the student
-/// @param success what has happened, whichever way the student took
+/// @param success what has happened, unless one of the endings says it
 /// @param references those of that text. The stage shows their signs after a win
+/// @param endings the first whose condition is true at the win replaces `success`
 public record Puzzle(
         Goal goal,
         int movesMax,
@@ -23,9 +24,23 @@ public record Puzzle(
         List<Solution> solutions,
         String success,
         List<Reference> references,
+        List<Ending> endings,
         Prevention prevention) {
     /// The name by which facts know whether the goal has been reached.
     public static final String REACHED = "reached";
+
+    /// What stands for the index of an ending if none fits.
+    public static final int NO_ENDING = -1;
+
+    /// What has happened on one way to the goal.
+    ///
+    /// @param condition may use the names of the goal
+    public record Ending(ParsedExpression condition, String success) {}
+
+    /// @param ending its index, or [#NO_ENDING]
+    public String success(int ending) {
+        return ending == NO_ENDING ? success : endings.get(ending).success;
+    }
 
     /// It is reached when `lasting` has been true for a time, and `condition` is true.
     ///

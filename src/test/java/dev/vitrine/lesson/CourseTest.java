@@ -133,6 +133,7 @@ final class CourseTest {
         List<String> texts = new ArrayList<>(puzzle.hints());
         texts.addAll(List.of(lesson.title(), lesson.subtitle(), puzzle.success()));
         texts.addAll(lesson.learnt());
+        puzzle.endings().forEach(ending -> texts.add(ending.success()));
         puzzle.forbidden().forEach(rule -> texts.add(rule.why()));
         puzzle.prevention()
                 .remedies()

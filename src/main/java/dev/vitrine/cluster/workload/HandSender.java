@@ -92,7 +92,7 @@ public final class HandSender implements AutoCloseable {
     private static WorkloadException failed(HandRecord record, Throwable cause) {
         String why =
                 cause instanceof TimeoutException
-                        ? "no answer after " + ANSWER_MS_MAX + " ms"
+                        ? "no answer after " + ANSWER_MS_MAX + " ms; it may be stored"
                         : cause.getMessage();
         return new WorkloadException(
                 "the record for " + record.topic() + " was not acknowledged: " + why, cause);

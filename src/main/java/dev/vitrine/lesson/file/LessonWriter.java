@@ -187,6 +187,13 @@ public final class LessonWriter {
                     part.putAlways("remedy", solution.remedy());
                 });
         json.put("success", Reference.marked(puzzle.success(), puzzle.references()));
+        json.parts(
+                "endings",
+                puzzle.endings(),
+                (part, ending) -> {
+                    part.put("when", ending.condition().toString());
+                    part.put("success", ending.success());
+                });
         write(json.part("prevent"), puzzle.prevention());
     }
 

@@ -26,14 +26,20 @@ record PuzzleReader(
         List<Puzzle.Rule> rules = fields.parts("forbid", this::rule);
         Puzzle.Prevention prevention = prevention(fields.part("prevent"));
         ReferenceReader marked = reader(symbols).referenceReader();
+        StepReader ofGoal = reader(symbols.copy());
         return new Puzzle(
-                goal(fields.part("goal")),
+                goal(fields.part("goal"), ofGoal),
                 movesMax,
                 rules,
                 fields.texts("hints"),
                 fields.parts("solutions", each -> solution(each, movesMax, rules)),
                 marked.text(fields, "success", false),
                 marked.references(),
+                fields.parts(
+                        "endings",
+                        each ->
+                                new Puzzle.Ending(
+                                        ofGoal.condition(each, "when"), each.text("success"))),
                 prevention);
     }
 
@@ -42,8 +48,7 @@ record PuzzleReader(
         return new StepReader(source, own, actions.with(own), warnings);
     }
 
-    private Puzzle.Goal goal(SchemaFields fields) {
-        StepReader reader = reader(symbols.copy());
+    private static Puzzle.Goal goal(SchemaFields fields, StepReader reader) {
         return new Puzzle.Goal(
                 fields.has("let") ? reader.lets(fields) : List.of(),
                 fields.has("while") ? reader.condition(fields, "while") : null,

@@ -41,7 +41,11 @@ final class PuzzleSchema {
                 required(
                         "success",
                         new Prose(),
-                        "What has happened, whichever way the student took."),
+                        "What has happened, unless one of the endings says it."),
+                field(
+                        "endings",
+                        new Items(new Part(ending(condition)), 1, ITEMS_MAX),
+                        "Other texts for some ways to win. The first that fits replaces success."),
                 required(
                         "prevent",
                         new Part(prevention(step, challenge)),
@@ -63,6 +67,17 @@ final class PuzzleSchema {
                         new Whole(0, (int) Wait.WITHIN_MS / 2),
                         "That time, in milliseconds of the cluster's time."),
                 required("when", condition, "What must be true then."));
+    }
+
+    private static ObjectSchema ending(Kind condition) {
+        return object(
+                "puzzleEnding",
+                "an ending",
+                required(
+                        "when",
+                        condition,
+                        "What is true at the win. It can use the names of the goal."),
+                required("success", new Prose(), "What has happened on this way."));
     }
 
     private static ObjectSchema rule() {

@@ -13,6 +13,8 @@ import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.picture.shapes.DrawnElement;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -25,24 +27,24 @@ public final class ClientTraffic {
     /// A record without an answer is on its normal way for this long.
     private static final long NORMAL_WAY_MS = 500;
 
-    /// How long a refusal counts. Clients try again within a second.
-    private static final long REFUSED_MS = 3_000;
+    /// How long an error counts. Clients try again within a second.
+    private static final long ERROR_MS = 3_000;
 
     private final StageScene scene;
     private final Snapshot now;
-    private final Map<String, Map<TopicPartition, Integer>> refusals = new HashMap<>();
+    private final Map<String, Map<TopicPartition, Snapshot.Message>> errors = new HashMap<>();
 
     /// The traffic of one client for one partition.
     ///
     /// @param node the broker at its end; -1 for none
-    /// @param isRefused whether that broker has refused the newest records
+    /// @param error of that broker's answer to the newest records; null for none
     public record Wire(
             String client,
             TopicPartition id,
             boolean writes,
             int node,
             boolean isCut,
-            boolean isRefused)
+            @Nullable ErrorLook error)
             implements DrawnElement.Value {}
 
     ClientTraffic(StageScene scene) {
@@ -61,13 +63,14 @@ public final class ClientTraffic {
                 || (client.settings().containsKey("rate") && !client.delivery().isPaused())) {
             node = believed(client, partition);
         }
+        Snapshot.Message failed = errors(client).get(id);
         return new Wire(
                 client.name(),
                 id,
                 true,
                 node,
                 isCut(client, node),
-                Integer.valueOf(node).equals(refusals(client).get(id)));
+                failed != null && failed.to() == node ? ErrorLook.of(failed.error()) : null);
     }
 
     public Wire ofConsumer(ClientView client, PartitionView partition) {
@@ -77,7 +80,7 @@ public final class ClientTraffic {
                         ? lastAsked(seen.fetchesFrom(), partition)
                         : now.isPaused(client) ? partition.leader() : believed(client, partition);
         int node = client.readReplicas().getOrDefault(partition.id(), leader);
-        return new Wire(client.name(), partition.id(), false, node, isCut(client, node), false);
+        return new Wire(client.name(), partition.id(), false, node, isCut(client, node), null);
     }
 
     /// A broker that knows that it does not lead sends the client on.
@@ -124,19 +127,21 @@ public final class ClientTraffic {
                 .filter(each -> client.isHere() && nowMs - each.dueAtMs() >= NORMAL_WAY_MS);
     }
 
-    public boolean isRefused(ClientView client) {
-        return !refusals(client).isEmpty();
+    /// Whether the newest answer for one of its partitions has such an error.
+    public boolean has(ClientView client, ErrorLook error) {
+        return errors(client).values().stream()
+                .anyMatch(each -> ErrorLook.of(each.error()) == error);
     }
 
-    /// The broker that has refused the newest request, by partition.
-    private Map<TopicPartition, Integer> refusals(ClientView client) {
+    /// The newest answered request of each partition, if it has failed.
+    private Map<TopicPartition, Snapshot.Message> errors(ClientView client) {
         return client.errors().isEmpty() || !client.isHere()
                 ? Map.of()
-                : refusals.computeIfAbsent(client.name(), _ -> findRefusals(client));
+                : errors.computeIfAbsent(client.name(), _ -> findErrors(client));
     }
 
-    private Map<TopicPartition, Integer> findRefusals(ClientView client) {
-        Map<TopicPartition, Integer> refused = new HashMap<>();
+    private Map<TopicPartition, Snapshot.Message> findErrors(ClientView client) {
+        Map<TopicPartition, Snapshot.Message> failed = new HashMap<>();
         Set<TopicPartition> answered = new HashSet<>();
         for (Snapshot.Message each : now.messages().reversed()) {
             if (each.from().equals(client.name())
@@ -144,16 +149,16 @@ public final class ClientTraffic {
                     && RequestApi.of(each.api()) == RequestApi.PRODUCE) {
                 for (TopicPartition id : each.about()) {
                     if (answered.add(id)
-                            && each.refusesRecords()
+                            && each.failsRecords()
                             && now.isUp(each.to())
-                            && now.atMs() - each.endedAtMs() < REFUSED_MS
+                            && now.atMs() - each.endedAtMs() < ERROR_MS
                             && (pending(client, id) > 0 || isCertainlyAbout(each, id))) {
-                        refused.put(id, each.to());
+                        failed.put(id, each);
                     }
                 }
             }
         }
-        return refused;
+        return failed;
     }
 
     /// Only the first error of an answer is known, and not its partition.

@@ -21,6 +21,7 @@ import dev.vitrine.model.projection.snapshot.Snapshot.Produced;
 import dev.vitrine.model.projection.snapshot.Snapshot.TopicView;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.model.projection.snapshot.Throttling;
+import dev.vitrine.model.projection.snapshot.UnknownOutcome;
 import dev.vitrine.picture.shapes.Ink;
 
 import java.util.ArrayList;
@@ -29,8 +30,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// A request of a producer that does not take the usual way: it is held, throttled, lost or
-/// refused, or it is a repeat. `ExchangeLane` draws it.
+/// A request of a producer that does not take the usual way: it is held, throttled, lost, refused
+/// or not confirmed, or it is a repeat. `ExchangeLane` draws it.
 ///
 /// @param attempt the request; for one that no broker has got, what is known of it
 /// @param held how many requests a fault holds
@@ -52,6 +53,8 @@ public record Exchange(ClientView producer, Kind kind, Attempt attempt, int held
         ANSWER_HELD,
         ANSWER_LOST,
         REFUSED,
+        /// The answer has an error, but the records may be stored.
+        UNCONFIRMED,
         STORED,
         /// No records, but the question for the leader.
         METADATA;
@@ -99,7 +102,7 @@ public record Exchange(ClientView producer, Kind kind, Attempt attempt, int held
                     producer.isHere()
                             ? each.result().isFailure()
                                     || (each.isRepeat() && !delivery.hasFailed())
-                            : each.result() == Delivery.Result.REFUSED;
+                            : each.result().isError();
             // An arrow from a broker that is down would look like a new answer.
             boolean isOver =
                     each.result() == Delivery.Result.STORED
@@ -144,6 +147,7 @@ public record Exchange(ClientView producer, Kind kind, Attempt attempt, int held
             case WAITING -> Kind.WAITING;
             case STORED -> Kind.STORED;
             case REFUSED -> Kind.REFUSED;
+            case UNCONFIRMED -> Kind.UNCONFIRMED;
             case REQUEST_LOST -> Kind.REQUEST_LOST;
             case UNANSWERED -> Kind.UNANSWERED;
             case ANSWER_LOST -> Kind.ANSWER_LOST;
@@ -283,24 +287,34 @@ public record Exchange(ClientView producer, Kind kind, Attempt attempt, int held
             case REQUEST_HELD -> holdsBatches(options) ? say("%s batches held", held) : say("held");
             case THROTTLED -> say("must wait %s", Durations.of(pauseMs));
             case REQUEST_LOST -> say("never arrived");
-            case UNANSWERED -> say("no answer");
+            case UNANSWERED ->
+                    producer.delivery().hasFailed()
+                            ? say("no answer: it may be stored")
+                            : say("no answer");
             case ANSWER_HELD -> say("answer held");
             case ANSWER_LOST -> say("answer lost");
-            case WAITING, REFUSED, STORED, METADATA -> "";
+            case WAITING, REFUSED, UNCONFIRMED, STORED, METADATA -> "";
         };
     }
 
     /// What the broker answered, or that the producer waits for it; empty for neither.
     public String answer(StageOptions options) {
         if (!error().isEmpty()) {
-            return refusal(options);
+            return UnknownOutcome.follows(error()) ? unconfirmed() : refusal(options);
         }
         return switch (kind) {
             case WAITING -> say("no answer yet");
             case ANSWER_HELD, ANSWER_LOST -> producer.inApp() ? say("stored") : "";
             case STORED -> stored();
             case METADATA -> say("broker %s leads", attempt.leader());
-            case CUT, WRONG_ADDRESS, REQUEST_HELD, THROTTLED, REQUEST_LOST, UNANSWERED, REFUSED ->
+            case CUT,
+                    WRONG_ADDRESS,
+                    REQUEST_HELD,
+                    THROTTLED,
+                    REQUEST_LOST,
+                    UNANSWERED,
+                    REFUSED,
+                    UNCONFIRMED ->
                     "";
         };
     }
@@ -319,6 +333,13 @@ public record Exchange(ClientView producer, Kind kind, Attempt attempt, int held
         return options.explains(Term.LEADER) ? say("not the leader") : "";
     }
 
+    /// A broker stores nothing of a request that gets an injected error.
+    private String unconfirmed() {
+        return attempt.injected()
+                ? say("not confirmed: %s", say("injected error"))
+                : say(UnknownOutcome.words(error()));
+    }
+
     private String refusal(StageOptions options) {
         if (attempt.injected()) {
             return say("refused: %s", say("injected error"));
@@ -326,13 +347,12 @@ public record Exchange(ClientView producer, Kind kind, Attempt attempt, int held
         String why =
                 switch (error()) {
                     case "NOT_LEADER_OR_FOLLOWER" -> notTheLeader(options);
-                    case "NOT_ENOUGH_REPLICAS", "NOT_ENOUGH_REPLICAS_AFTER_APPEND" ->
+                    case "NOT_ENOUGH_REPLICAS" ->
                             options.explains(Term.REPLICA) ? say("not enough replicas") : "";
                     case "INVALID_PRODUCER_EPOCH", "PRODUCER_FENCED" ->
                             options.explains(Term.FENCED_PRODUCER) ? say("old epoch") : "";
                     case "MESSAGE_TOO_LARGE", "RECORD_LIST_TOO_LARGE" -> say("too large");
                     case "OUT_OF_ORDER_SEQUENCE_NUMBER" -> say("wrong order");
-                    case "REQUEST_TIMED_OUT" -> say("took too long");
                     default -> "";
                 };
         return why.isEmpty() ? say("refused") : say("refused: %s", why);
@@ -340,7 +360,7 @@ public record Exchange(ClientView producer, Kind kind, Attempt attempt, int held
 
     public Ink answerInk() {
         if (!error().isEmpty()) {
-            return Ink.DANGER_TEXT;
+            return ErrorLook.of(error()).textInk();
         }
         if (kind() == Kind.METADATA) {
             return Ink.ACCENT;

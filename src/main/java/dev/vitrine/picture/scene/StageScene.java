@@ -390,9 +390,7 @@ public final class StageScene {
 
     /// Whether records or an answer travel between a client and a broker.
     public boolean isOnItsWay(String client) {
-        return ways.stream()
-                .anyMatch(way ->
-                        way.client().equals(client) && way.kind() != RecordFlow.Kind.REFUSAL);
+        return ways.stream().anyMatch(way -> way.client().equals(client) && !way.kind().isError());
     }
 
     private static boolean isRead(Way way, TopicPartition id) {

@@ -125,7 +125,7 @@ final class ClusterObserver implements AutoCloseable {
     }
 
     /// From now on [#facts] looks at the goal, and knows [Puzzle#REACHED].
-    GoalWatch watch(Puzzle.Goal wanted) {
+    GoalWatch watch(Puzzle wanted) {
         goal = new GoalWatch(wanted);
         return goal;
     }

@@ -5,9 +5,11 @@ import dev.vitrine.lesson.expression.ExpressionEvaluator;
 import dev.vitrine.lesson.expression.ParsedExpression;
 import dev.vitrine.lesson.expression.Value;
 
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /// Decides whether the goal of a puzzle has been reached. Then it stays so. Only the player's
 /// thread may use it.
@@ -17,14 +19,17 @@ public final class GoalWatch {
     private static final long LOOK_MS = 250;
 
     private final Puzzle.Goal goal;
+    private final List<Puzzle.Ending> endings;
     private final Map<String, Value> names = new TreeMap<>();
     private boolean hasNames;
     private long sinceMs;
     private long lookedAtMs;
     private boolean isReached;
+    private int ending = Puzzle.NO_ENDING;
 
-    GoalWatch(Puzzle.Goal goal) {
-        this.goal = goal;
+    GoalWatch(Puzzle puzzle) {
+        this.goal = puzzle.goal();
+        this.endings = puzzle.endings();
     }
 
     /// @param withNames computes expressions from the present state
@@ -37,6 +42,13 @@ public final class GoalWatch {
         ParsedExpression lasting = goal.lasting();
         if (hasNames && (lasting == null || now.holds(lasting.expression()))) {
             isReached = lastedMs() >= goal.forMs() && now.holds(goal.condition().expression());
+            if (isReached) {
+                ending =
+                        IntStream.range(0, endings.size())
+                                .filter(i -> now.holds(endings.get(i).condition().expression()))
+                                .findFirst()
+                                .orElse(Puzzle.NO_ENDING);
+            }
         } else {
             goal.lets()
                     .forEach(each -> names.put(each.name(), now.value(each.value().expression())));
@@ -47,6 +59,11 @@ public final class GoalWatch {
 
     public boolean isReached() {
         return isReached;
+    }
+
+    /// The index of the ending that fitted when the goal was reached.
+    public int ending() {
+        return ending;
     }
 
     /// For how long the lasting part of the goal has been true.

@@ -275,7 +275,7 @@ public final class Player implements AutoCloseable {
             }
             Puzzle puzzle = lesson.puzzle();
             if (puzzle != null) {
-                awaitMoves(observer.watch(puzzle.goal()), audience);
+                awaitMoves(observer.watch(puzzle), audience);
             }
             int number = 0;
             for (Chapter chapter : lesson.chapters()) {

@@ -110,7 +110,7 @@ public final class PuzzleBar extends VBox {
                         : say("Your goal: %s", lesson.summary()));
         text.setText(
                 isWon
-                        ? puzzle.success()
+                        ? puzzle.success(state.ending())
                         : state.trouble().isEmpty() ? help(lesson, puzzle) : state.trouble());
         status.setText(status(puzzle, state));
         showMoves(state.moves());

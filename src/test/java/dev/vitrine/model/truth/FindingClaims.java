@@ -156,7 +156,7 @@ final class FindingClaims {
                 (it, truth) -> truth.hasLost(it.word(1), it.number(2)));
         claims.add(
                 "finding REFUSED",
-                "Broker # refused @ with @",
+                "Broker # (?:refused|answered) @ with @(?:, so the outcome is unknown)?",
                 (it, truth) ->
                         truth.history.requests.keySet().stream()
                                         .anyMatch(each ->

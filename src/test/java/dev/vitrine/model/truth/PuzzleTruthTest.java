@@ -130,6 +130,9 @@ final class PuzzleTruthTest {
         watch(Wait.WITHIN_MS_MAX);
         assertThat(state.phase()).isEqualTo(PuzzleAttempt.Phase.WON);
         assertThat(state.moves()).hasSameSizeAs(moves);
+        if (read(id).puzzle().success(state.ending()).contains("refuses")) {
+            assertThat(now.truth().lately("shop got NOT_ENOUGH_REPLICAS")).as("a refusal").isTrue();
+        }
         assertThat(isConfirmed(id)).as("%s", now.truth()).isTrue();
     }
 

@@ -96,7 +96,7 @@ final class SentenceClaims {
                 (it, truth) -> then(it, truth, ".* took .*"));
         claims.add(
                 "sentence",
-                "A broker refused @ with @.*",
+                "A broker (?:refused|answered) @ with @.*",
                 (it, truth) -> then(it, truth, it.word(1) + " got " + it.word(2)));
     }
 

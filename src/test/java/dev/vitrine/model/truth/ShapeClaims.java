@@ -25,6 +25,9 @@ final class ShapeClaims {
     /// The clients go on between the witness's look at them and their last report.
     private static final int RECORDS_APART_MAX = 2;
 
+    private static final String MAY_BE_STORED =
+            "REQUEST_TIMED_OUT|NOT_ENOUGH_REPLICAS_AFTER_APPEND|KAFKA_STORAGE_ERROR|UNKNOWN_SERVER_ERROR";
+
     private ShapeClaims() {}
 
     static Statement of(ClientTraffic.Wire wire) {
@@ -35,7 +38,7 @@ final class ShapeClaims {
                                 wire.writes() ? "Produce" : "Fetch",
                                 wire.node(),
                                 wire.isCut() ? "cut" : "open",
-                                wire.isRefused() ? ", refused" : ""),
+                                wire.error() == null ? "" : ", " + wire.error().word()),
                 List.of(
                         new Subject.OfClient(wire.client()),
                         new Subject.OfPartition(wire.id().topic(), wire.id().partition())));
@@ -60,14 +63,18 @@ final class ShapeClaims {
     static void addTo(Claims claims) {
         claims.add(
                 "wire",
-                "@ at broker #, (cut|open)(, refused)?",
+                "@ at broker #, (cut|open)(, refused|, not confirmed)?",
                 (it, truth) ->
                         endsThere(it, truth)
                                 && truth.isCut(NumberedName.endOf(it.client()), it.number(2))
                                         == it.word(3).equals("cut")
-                                && (it.word(4) == null || isRefused(it, truth)));
+                                && (it.word(4) == null
+                                        || (it.word(4).equals(", refused")
+                                                ? isRefused(it, truth)
+                                                : isUnconfirmed(it, truth))));
         claims.add("sign KEPT", "#(?: pending)?", ShapeClaims::isPile);
         claims.add("sign STATE", "refused", ShapeClaims::isRefused);
+        claims.add("sign STATE", "not confirmed", ShapeClaims::isUnconfirmed);
         claims.add(
                 "sign STATE",
                 "blocked",
@@ -217,8 +224,12 @@ final class ShapeClaims {
                                                 <= log.highWatermark() - log.lastStableOffset());
     }
 
-    private static boolean isRefused(Said it, Witness truth) {
-        return truth.lately(it.client() + " got.*");
+    static boolean isRefused(Said it, Witness truth) {
+        return truth.lately(it.client() + " got (?!" + MAY_BE_STORED + ").*");
+    }
+
+    static boolean isUnconfirmed(Said it, Witness truth) {
+        return truth.lately(it.client() + " got (?:" + MAY_BE_STORED + ").*");
     }
 
     /// Without a fresh request, the wire may end at the leader, or at the last broker that the

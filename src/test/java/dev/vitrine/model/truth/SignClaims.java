@@ -420,10 +420,8 @@ final class SignClaims {
                 (it, truth) ->
                         truth.produced(it.client()).acknowledged() > 0
                                 && (truth.hadTrouble() || truth.lately(".* got .*")));
-        claims.add(
-                "sign ANSWER",
-                "refused.*|not the leader.*",
-                (it, truth) -> truth.lately(it.client() + " got .*"));
+        claims.add("sign ANSWER", "refused.*|not the leader.*", ShapeClaims::isRefused);
+        claims.add("sign ANSWER", "not confirmed.*", ShapeClaims::isUnconfirmed);
         claims.add(
                 "sign SENT_AGAIN",
                 "sent again",

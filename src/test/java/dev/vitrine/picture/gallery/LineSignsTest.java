@@ -24,6 +24,7 @@ import dev.vitrine.ui.theme.Theme;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.EnumSet;
@@ -212,6 +213,32 @@ final class LineSignsTest {
         store(2, 1);
 
         assertThat(signs()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "NOT_ENOUGH_REPLICAS, refused: not enough replicas",
+        "REQUEST_TIMED_OUT, no answer in time: it may be stored",
+        "NOT_ENOUGH_REPLICAS_AFTER_APPEND, not confirmed: it may be stored",
+        "NETWORK_EXCEPTION, not confirmed: it may be stored"
+    })
+    void errorIsARefusalOnlyIfNothingWasStored(String error, String words) {
+        send(1, "Fay 7 €");
+        script.ask("shop", 1, "Produce", "orders-0");
+        script.answer("shop", 1, "Produce", error);
+
+        assertThat(signs()).containsExactly("answer-shop@1: " + words);
+    }
+
+    @Test
+    void holdOfAnswersHasItsBarrier() {
+        fault("hold PRODUCE 1->shop");
+        send(1, "Gil 30 €");
+        script.ask("shop", 1, "Produce", "orders-0");
+        script.answer("shop", 1, "Produce", "NONE");
+        park("shop", PRODUCE, true);
+
+        assertThat(textsOf("barrier-shop@1")).containsExactly("stored", "answer held");
     }
 
     @Test

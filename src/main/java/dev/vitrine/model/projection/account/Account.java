@@ -4,6 +4,7 @@ import dev.vitrine.model.projection.snapshot.ClientAccount;
 import dev.vitrine.model.projection.snapshot.ClientAccount.Count;
 import dev.vitrine.model.projection.snapshot.NumberedName;
 import dev.vitrine.model.projection.snapshot.Snapshot;
+import dev.vitrine.model.projection.snapshot.UnknownOutcome;
 import dev.vitrine.support.text.Message;
 
 import java.util.Comparator;
@@ -129,13 +130,19 @@ public final class Account {
                         .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
                         .map(each -> each.getValue() + " × " + each.getKey())
                         .toList();
-        return errors.isEmpty()
-                ? Stream.empty()
-                : Stream.of(
-                        AccountLine.of(
-                                true,
-                                Message.of(
-                                        "It got these errors: %s.", AccountLine.listed(errors))));
+        List<String> open =
+                account.errors().keySet().stream()
+                        .filter(UnknownOutcome::follows)
+                        .sorted()
+                        .toList();
+        Message text =
+                open.isEmpty()
+                        ? Message.of("It got these errors: %s.", AccountLine.listed(errors))
+                        : Message.of(
+                                "It got these errors: %s. After %s a request may still have taken"
+                                        + " effect.",
+                                AccountLine.listed(errors), AccountLine.listed(open));
+        return errors.isEmpty() ? Stream.empty() : Stream.of(AccountLine.of(true, text));
     }
 
     /// Other lines have the group and the isolation level.

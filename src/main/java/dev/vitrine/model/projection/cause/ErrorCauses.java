@@ -16,7 +16,9 @@ import dev.vitrine.model.projection.snapshot.ClusterChange.Kind;
 import dev.vitrine.model.projection.snapshot.Copyable;
 import dev.vitrine.model.projection.snapshot.NumberedName;
 import dev.vitrine.model.projection.snapshot.OffsetsTopic;
+import dev.vitrine.model.projection.snapshot.RequestApi;
 import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.model.projection.snapshot.UnknownOutcome;
 import dev.vitrine.support.text.Message;
 
 import org.jspecify.annotations.Nullable;
@@ -82,7 +84,12 @@ final class ErrorCauses implements Copyable {
             return;
         }
         Explained explained = e.injected() ? byFault(e) : explain(e, request, partitions(about));
-        Message error = InjectedErrors.name(e.error(), e.injected());
+        Message error =
+                RequestApi.of(e.api()) == RequestApi.PRODUCE
+                                && !e.injected()
+                                && UnknownOutcome.follows(e.error())
+                        ? Message.of("%s (%s)", e.error(), UnknownOutcome.words(e.error()))
+                        : InjectedErrors.name(e.error(), e.injected());
         changes.add(
                 e.atMs(),
                 Kind.ERROR,

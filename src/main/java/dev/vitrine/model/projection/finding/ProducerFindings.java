@@ -118,9 +118,10 @@ record ProducerFindings(Snapshot now) {
                                                 ? "An abort drops the records that are not sent"
                                                       + " yet. So do a refusal, delivery.timeout.ms"
                                                       + " and closing the producer."
-                                                : "A producer does that after a refusal, after"
-                                                        + " delivery.timeout.ms, or when it is"
-                                                        + " closed.")));
+                                                : "A producer does that after a refusal, or when it"
+                                                        + " is closed. Or no answer came within"
+                                                        + " delivery.timeout.ms: then they may be"
+                                                        + " stored.")));
     }
 
     private Finding lost(String client) {

@@ -10,6 +10,7 @@ import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.model.projection.snapshot.Snapshot.TopicView;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.model.projection.snapshot.Throttling;
+import dev.vitrine.model.projection.snapshot.UnknownOutcome;
 import dev.vitrine.model.projection.snapshot.Usage;
 import dev.vitrine.model.projection.wait.DeniedWaits;
 import dev.vitrine.support.text.Message;
@@ -73,8 +74,13 @@ record RefusalFindings(Snapshot now) {
                 refused.error().isEmpty()
                         ? Message.of("Broker %s closed a connection of %s.", refused.node(), client)
                         : Message.of(
-                                "Broker %s refused %s with %s.",
-                                refused.node(), client, refused.error());
+                                UnknownOutcome.follows(refused.error())
+                                        ? "Broker %s answered %s with %s, so the outcome is"
+                                                + " unknown."
+                                        : "Broker %s refused %s with %s.",
+                                refused.node(),
+                                client,
+                                refused.error());
         return Finding.of(
                         kind,
                         refused.sinceMs(),

@@ -12,6 +12,7 @@ import dev.vitrine.model.projection.snapshot.FrameTraffic.Held;
 import dev.vitrine.model.projection.snapshot.RequestApi;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.model.projection.snapshot.SnapshotLimits;
+import dev.vitrine.model.projection.snapshot.UnknownOutcome;
 
 import org.jspecify.annotations.Nullable;
 
@@ -257,10 +258,10 @@ public final class DeliveriesFold implements Copyable {
             }
             connections.put(node, connection);
             Attempt last = current(node);
-            boolean isRefused = last != null && last.result() == Result.REFUSED;
-            if (last != null && isRefused && last.error().startsWith(TOO_FEW_REPLICAS)) {
+            boolean hasError = last != null && last.result().isError();
+            if (last != null && hasError && last.error().startsWith(TOO_FEW_REPLICAS)) {
                 put(last.asTry(Attempt.MANY));
-            } else if (!isRefused) {
+            } else if (!hasError) {
                 int number = Math.max(numberAt(node, about), last == null ? 1 : last.number());
                 put(new Attempt(node, about, Result.WAITING, "", number));
             }
@@ -293,7 +294,9 @@ public final class DeliveriesFold implements Copyable {
                 attempts.remove(last);
                 view = null;
             } else if (event.hasError()) {
-                put(last.with(Result.REFUSED, "").withError(event.error(), event.injected()));
+                Result result =
+                        UnknownOutcome.follows(event.error()) ? Result.UNCONFIRMED : Result.REFUSED;
+                put(last.with(result, "").withError(event.error(), event.injected()));
             } else if (hasRate) {
                 attempts.removeIf(
                         each -> !Collections.disjoint(each.partitions(), last.partitions()));

@@ -300,7 +300,7 @@ public record Headline(
                     case IN_SYNC, REASSIGNMENT -> "%s {change|changes} of the in-sync replicas";
                     case SEEN -> "%s {change|changes} of brokers, replicas or groups";
                     case REBALANCE -> "%s {rebalance|rebalances}";
-                    case REFUSAL -> "%s {refusal|refusals}";
+                    case REFUSAL -> "%s {answer|answers} with an error";
                     case RESTORED -> "%s {return|returns} of lost records";
                     case LOSS -> "%s {loss|losses} of records";
                     case TRUNCATION, RETENTION, COMPACTION -> "%s {deletion|deletions} of records";

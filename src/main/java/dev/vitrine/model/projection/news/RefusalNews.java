@@ -2,6 +2,7 @@ package dev.vitrine.model.projection.news;
 
 import dev.vitrine.engine.event.InjectedErrors;
 import dev.vitrine.model.projection.snapshot.ChangeEffect;
+import dev.vitrine.model.projection.snapshot.UnknownOutcome;
 import dev.vitrine.support.text.Message;
 
 import org.jspecify.annotations.Nullable;
@@ -39,7 +40,9 @@ final class RefusalNews {
                 ? Draft.of(
                         News.Kind.REFUSAL,
                         Message.of(
-                                "A broker refused %s with %s",
+                                UnknownOutcome.follows(answer.error())
+                                        ? "A broker answered %s with %s, so the outcome is unknown"
+                                        : "A broker refused %s with %s",
                                 answer.client(),
                                 InjectedErrors.name(answer.error(), answer.injected())))
                 : null;

@@ -9,6 +9,7 @@ import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.model.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.model.projection.snapshot.SnapshotLimits;
 import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.model.projection.snapshot.UnknownOutcome;
 
 import java.util.Comparator;
 import java.util.List;
@@ -35,11 +36,7 @@ public record RecordEffects(Baseline before, Snapshot now, boolean hasSettled) {
 
     /// After these errors a producer looks for the leader.
     private static final List<String> NO_REFUSALS =
-            List.of(
-                    "NOT_LEADER_OR_FOLLOWER",
-                    "UNKNOWN_TOPIC_OR_PARTITION",
-                    "UNKNOWN_TOPIC_ID",
-                    "REQUEST_TIMED_OUT");
+            List.of("NOT_LEADER_OR_FOLLOWER", "UNKNOWN_TOPIC_OR_PARTITION", "UNKNOWN_TOPIC_ID");
 
     /// The worst first.
     public List<RecordEffect> find() {
@@ -123,7 +120,8 @@ public record RecordEffects(Baseline before, Snapshot now, boolean hasSettled) {
                 now.messages().stream()
                         .filter(each ->
                                 each.from().equals(name)
-                                        && each.refusesRecords()
+                                        && each.failsRecords()
+                                        && !UnknownOutcome.follows(each.error())
                                         && now.atMs() - each.endedAtMs() < REFUSED_MS
                                         && !NO_REFUSALS.contains(each.error())
                                         && now.isUp(each.to()))

@@ -7,6 +7,7 @@ import dev.vitrine.model.projection.fold.ClientsFold;
 import dev.vitrine.model.projection.snapshot.Copyable;
 import dev.vitrine.model.projection.snapshot.Denial;
 import dev.vitrine.model.projection.snapshot.SnapshotLimits;
+import dev.vitrine.model.projection.snapshot.UnknownOutcome;
 import dev.vitrine.model.projection.snapshot.Usage;
 import dev.vitrine.support.text.Message;
 
@@ -243,7 +244,10 @@ public final class RefusalsFold implements Copyable {
                     Message.of(
                             answer.bytes() == 0
                                     ? "broker %s closed a connection of %s (acks=0) after %s: %s"
-                                    : "broker %s refused %s with %s: %s",
+                                    : UnknownOutcome.follows(answer.error())
+                                            ? "broker %s answered %s with %s, so the outcome is"
+                                                    + " unknown: %s"
+                                            : "broker %s refused %s with %s: %s",
                             answer.node(),
                             Names.client(cause.client()),
                             answer.error(),

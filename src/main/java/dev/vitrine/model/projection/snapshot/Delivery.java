@@ -36,6 +36,8 @@ public record Delivery(
         WAITING,
         STORED,
         REFUSED,
+        /// The answer has an error with an [UnknownOutcome].
+        UNCONFIRMED,
         /// The connection ended before the request arrived.
         REQUEST_LOST,
         /// The connection ended while the broker had the request.
@@ -48,8 +50,13 @@ public record Delivery(
             return this == REQUEST_LOST || this == UNANSWERED || this == ANSWER_LOST;
         }
 
+        /// Whether the producer got an answer with an error.
+        public boolean isError() {
+            return this == REFUSED || this == UNCONFIRMED;
+        }
+
         public boolean isFailure() {
-            return this == REFUSED || isBroken();
+            return isError() || isBroken();
         }
     }
 

@@ -819,8 +819,8 @@ public record Snapshot(
         }
 
         /// Whether a broker has answered a producer with an error. That the previous transaction is
-        /// still ending is no refusal.
-        public boolean refusesRecords() {
+        /// still ending is no failure.
+        public boolean failsRecords() {
             return outcome == Outcome.ANSWERED
                     && isError()
                     && RequestApi.of(api) == RequestApi.PRODUCE

@@ -17,6 +17,7 @@ import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.model.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.scene.ClientTraffic;
+import dev.vitrine.picture.scene.ErrorLook;
 import dev.vitrine.picture.scene.Membership;
 import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.picture.scene.StageClient;
@@ -40,6 +41,8 @@ public enum ClientState {
     PAUSED(english("paused"), Ink.WARNING_TEXT, true),
     /// A broker refuses the records of a producer.
     REFUSED(english("refused"), Ink.DANGER_TEXT, true),
+    /// Its records got an error, but they may be stored.
+    UNCONFIRMED(english("not confirmed"), Ink.WARNING_TEXT, true),
     /// A producer waits in `send()`, because no broker tells it about its topic.
     BLOCKED(english("blocked"), Ink.WARNING_TEXT, true),
     /// A static member that has stopped. Its group keeps its place.
@@ -127,8 +130,11 @@ public enum ClientState {
         if (traffic.isBlocked(view)) {
             return BLOCKED;
         }
-        if (traffic.isRefused(view)) {
+        if (traffic.has(view, ErrorLook.REFUSED)) {
             return REFUSED;
+        }
+        if (traffic.has(view, ErrorLook.UNCONFIRMED)) {
+            return UNCONFIRMED;
         }
         return view.delivery().isPaused() ? PAUSED : null;
     }

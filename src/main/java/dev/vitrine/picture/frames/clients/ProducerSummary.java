@@ -190,8 +190,7 @@ record ProducerSummary(
                         .toList();
         return producer.isHere()
                 && !attempts.isEmpty()
-                && attempts.stream()
-                        .allMatch(each -> each.error().startsWith("NOT_ENOUGH_REPLICAS"));
+                && attempts.stream().allMatch(each -> each.error().equals("NOT_ENOUGH_REPLICAS"));
     }
 
     /// At a high rate records are pending in one frame and not in the next. One line for all

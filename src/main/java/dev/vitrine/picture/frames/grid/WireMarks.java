@@ -5,6 +5,7 @@ import static dev.vitrine.support.text.Texts.say;
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.picture.frames.wires.LineMarks;
 import dev.vitrine.picture.scene.ClientTraffic;
+import dev.vitrine.picture.scene.ErrorLook;
 import dev.vitrine.picture.scene.Exchange;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
@@ -16,9 +17,13 @@ import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.picture.shapes.Tint;
 import dev.vitrine.picture.signs.Placer;
 
-import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/// Draws what stops the traffic on a client's wire: a bar for a cut, and a refusal that has come
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Draws what stops the traffic on a client's wire: a bar for a cut, and an error that has come
 /// back.
 record WireMarks(StageScene scene, GridFrame frame, DrawingBuilder drawing, Placer placer) {
     /// The height of a bar.
@@ -48,19 +53,11 @@ record WireMarks(StageScene scene, GridFrame frame, DrawingBuilder drawing, Plac
         }
     }
 
-    /// A refusal stands at the start of the row. Beside the first broker it would seem to come from
+    /// An error stands at the start of the row. Beside the first broker it would seem to come from
     /// there.
     void ofProducers(GridRow row, List<ClientTraffic.Wire> wires) {
-        TopicPartition id = row.partition().id();
-        // In a lesson the last answer stays until the next send.
-        boolean isRefused =
-                wires.stream().anyMatch(ClientTraffic.Wire::isRefused)
-                        || (row.isLarge()
-                                && Exchange.of(scene).stream()
-                                        .anyMatch(each ->
-                                                each.kind() == Exchange.Kind.REFUSED
-                                                        && each.partitions().equals(List.of(id))));
-        if (!isRefused) {
+        ErrorLook error = errorOf(row, wires);
+        if (error == null) {
             return;
         }
         double x = frame.busX() + 2;
@@ -70,9 +67,9 @@ record WireMarks(StageScene scene, GridFrame frame, DrawingBuilder drawing, Plac
                         List.of(x + HEAD, x, x + HEAD),
                         List.of(y - HEAD, y, y + HEAD),
                         3,
-                        Tint.of(Ink.DANGER),
+                        Tint.of(error.lineInk()),
                         Shape.Dash.SOLID));
-        String text = say("refused");
+        String text = error.word();
         Box pill =
                 new Box(
                         x + HEAD + 3,
@@ -82,7 +79,23 @@ record WireMarks(StageScene scene, GridFrame frame, DrawingBuilder drawing, Plac
         if (row.isLarge()
                 && pill.right() <= frame.allBrokers().x()
                 && placer.taken().hasNoText(pill)) {
-            drawing.pill(pill.centreX(), y, text, Ink.DANGER_TEXT, true);
+            drawing.pill(pill.centreX(), y, text, error.textInk(), true);
         }
+    }
+
+    /// In a lesson the last answer stays until the next send. A refusal counts first.
+    private @Nullable ErrorLook errorOf(GridRow row, List<ClientTraffic.Wire> wires) {
+        List<TopicPartition> about = List.of(row.partition().id());
+        List<Exchange> last = row.isLarge() ? Exchange.of(scene) : List.of();
+        return Stream.concat(
+                        wires.stream().flatMap(wire -> Stream.ofNullable(wire.error())),
+                        last.stream()
+                                .filter(each ->
+                                        each.kind() == Exchange.Kind.REFUSED
+                                                || each.kind() == Exchange.Kind.UNCONFIRMED)
+                                .filter(each -> each.partitions().equals(about))
+                                .map(each -> ErrorLook.of(each.attempt().error())))
+                .min(Comparator.naturalOrder())
+                .orElse(null);
     }
 }

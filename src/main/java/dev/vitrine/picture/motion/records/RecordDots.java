@@ -13,6 +13,7 @@ import dev.vitrine.picture.logs.RecordText;
 import dev.vitrine.picture.motion.timing.RecordFlow.Kind;
 import dev.vitrine.picture.motion.timing.RecordFlow.Way;
 import dev.vitrine.picture.scene.BatchSigns;
+import dev.vitrine.picture.scene.ErrorLook;
 import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
@@ -177,7 +178,7 @@ public record RecordDots(
                                 x,
                                 y,
                                 text,
-                                way.kind() == Kind.REFUSAL ? Ink.DANGER_TEXT : Ink.GOOD_TEXT,
+                                way.kind().isError() ? errorOf(way).textInk() : Ink.GOOD_TEXT,
                                 true));
     }
 
@@ -231,7 +232,11 @@ public record RecordDots(
     }
 
     private static String answerOf(Way way) {
-        return say(way.kind() == Kind.REFUSAL ? "refused" : "stored");
+        return way.kind().isError() ? errorOf(way).word() : say("stored");
+    }
+
+    private static ErrorLook errorOf(Way way) {
+        return way.kind() == Kind.REFUSAL ? ErrorLook.REFUSED : ErrorLook.UNCONFIRMED;
     }
 
     /// Whether batches are the subject, and these records are exactly one.
@@ -312,8 +317,8 @@ public record RecordDots(
         Route lane = lane(way);
         if (lane != null) {
             return lane.at(share);
-        } else if (way.kind() == Kind.REFUSAL) {
-            // The cards have a lane with the refusal and its reason.
+        } else if (way.kind().isError()) {
+            // The cards have a lane with the error and its reason.
             return null;
         } else if (way.kind() == Kind.COPY) {
             Box from = box(way, way.source());
@@ -333,7 +338,8 @@ public record RecordDots(
     private @Nullable Route lane(Way way) {
         return switch (way.kind()) {
             case COPY -> routes.ofCopies(way.source(), way.node(), way.id());
-            case ANSWER, REFUSAL -> routes.ofAnswers(way.client(), way.node(), way.id());
+            case ANSWER, REFUSAL, UNCONFIRMED ->
+                    routes.ofAnswers(way.client(), way.node(), way.id());
             case SEND, READ -> null;
         };
     }
@@ -351,8 +357,8 @@ public record RecordDots(
     private Traveller dot(DrawingBuilder drawing, Way way, Point at) {
         boolean isAnswer = way.kind().isAnswer();
         Ink ink =
-                way.kind() == Kind.REFUSAL
-                        ? Ink.DANGER
+                way.kind().isError()
+                        ? errorOf(way).lineInk()
                         : isAnswer ? Ink.GOOD : Ink.hue(scene.hue(way.id()));
         double radius = isAnswer ? ANSWER : DOT;
         Shape dot =

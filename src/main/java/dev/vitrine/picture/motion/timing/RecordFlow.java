@@ -22,6 +22,7 @@ import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.model.projection.snapshot.Snapshot.Produced;
 import dev.vitrine.model.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.model.projection.snapshot.Snapshot.TopicView;
+import dev.vitrine.model.projection.snapshot.UnknownOutcome;
 
 import org.jspecify.annotations.Nullable;
 
@@ -66,11 +67,17 @@ public final class RecordFlow {
         READ,
         /// The leader's answer to the producer.
         ANSWER,
-        /// An answer with an error.
-        REFUSAL;
+        /// An answer with an error: nothing is stored.
+        REFUSAL,
+        /// An answer with an error: the records may be stored.
+        UNCONFIRMED;
 
         public boolean isAnswer() {
-            return this == ANSWER || this == REFUSAL;
+            return this == ANSWER || isError();
+        }
+
+        public boolean isError() {
+            return this == REFUSAL || this == UNCONFIRMED;
         }
     }
 
@@ -281,7 +288,7 @@ public final class RecordFlow {
                 takeFetches(now, client, atMs);
             }
         }
-        takeRefusals(now, atMs);
+        takeErrors(now, atMs);
         forgetWhatIsGone(now);
         now.diagnostics().tables().forEach(table -> takeTable(table, atMs));
         for (GroupView group : now.groups()) {
@@ -511,8 +518,8 @@ public final class RecordFlow {
         }
     }
 
-    /// A producer tries again at once. One refusal at a time travels on each wire.
-    private void takeRefusals(Snapshot now, long atMs) {
+    /// A producer tries again at once. One error at a time travels on each wire.
+    private void takeErrors(Snapshot now, long atMs) {
         for (ClientView client : now.clients()) {
             ClientView before =
                     seen == null || atMs == Long.MIN_VALUE ? null : seen.client(client.name());
@@ -525,15 +532,16 @@ public final class RecordFlow {
             for (Message each : now.messages()) {
                 if (each.endedAtMs() >= seen.atMs()
                         && each.from().equals(client.name())
-                        && each.refusesRecords()
+                        && each.failsRecords()
                         && each.about().size() == 1
                         && ways.stream()
                                 .noneMatch(way ->
-                                        way.kind() == Kind.REFUSAL
-                                                && each.about().contains(way.id()))) {
+                                        way.kind().isError() && each.about().contains(way.id()))) {
                     var _ =
                             go(
-                                    Kind.REFUSAL,
+                                    UnknownOutcome.follows(each.error())
+                                            ? Kind.UNCONFIRMED
+                                            : Kind.REFUSAL,
                                     each.about().getFirst(),
                                     -1,
                                     -1,

@@ -43,8 +43,19 @@ public final class PuzzleAttempt implements Audience {
     /// @param seconds for how long the lasting part of the goal has been true
     /// @param endedAtMs when it was won
     /// @param trouble why it has stopped
+    /// @param ending of the way to the win, see [Puzzle#success(int)]
     public record State(
-            Phase phase, List<Made> history, long seconds, long endedAtMs, String trouble) {
+            Phase phase,
+            List<Made> history,
+            long seconds,
+            long endedAtMs,
+            String trouble,
+            int ending) {
+        public State(
+                Phase phase, List<Made> history, long seconds, long endedAtMs, String trouble) {
+            this(phase, history, seconds, endedAtMs, trouble, Puzzle.NO_ENDING);
+        }
+
         public static final State STARTING = new State(Phase.STARTING, List.of(), 0, 0, "");
 
         /// The moves that count. After a win all do: a move that was undone may have caused it.
@@ -147,7 +158,14 @@ public final class PuzzleAttempt implements Audience {
             giveBack(history, done.action());
         }
         history.add(new Made(request.getFirst().atMs(), step(), !isUndo));
-        set(new State(state.phase, List.copyOf(history), state.seconds, state.endedAtMs, ""));
+        set(
+                new State(
+                        state.phase,
+                        List.copyOf(history),
+                        state.seconds,
+                        state.endedAtMs,
+                        "",
+                        state.ending));
     }
 
     private Lesson.Step step() {
@@ -181,7 +199,14 @@ public final class PuzzleAttempt implements Audience {
                             "Vitrine cannot count what the console or a program does. Start again,"
                                     + " and use the menus."));
         } else if (goal.isReached() && !state.history.isEmpty()) {
-            set(new State(Phase.WON, state.history, 0, player.run().cluster().clock().nowMs(), ""));
+            set(
+                    new State(
+                            Phase.WON,
+                            state.history,
+                            0,
+                            player.run().cluster().clock().nowMs(),
+                            "",
+                            goal.ending()));
         } else {
             set(
                     new State(

@@ -11,6 +11,7 @@ import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.model.projection.snapshot.Snapshot.Range;
 import dev.vitrine.model.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.model.projection.snapshot.Snapshot.Severity;
+import dev.vitrine.model.projection.snapshot.UnknownOutcome;
 import dev.vitrine.picture.logs.LogRow;
 import dev.vitrine.picture.logs.RecordState;
 import dev.vitrine.picture.logs.RecordText;
@@ -77,7 +78,10 @@ public final class RecordFateText {
                                                 case FAILED_YET_STORED ->
                                                         "failed: %s, but in the log";
                                                 case TRUNCATED -> "failed: %s, and truncated";
-                                                default -> "failed: %s";
+                                                default ->
+                                                        UnknownOutcome.follows(fate.error())
+                                                                ? "failed: %s, but it may be stored"
+                                                                : "failed: %s";
                                             },
                                             say(InjectedErrors.stored(fate.error())));
                             case LOST ->

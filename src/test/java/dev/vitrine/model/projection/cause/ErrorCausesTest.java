@@ -273,7 +273,11 @@ final class ErrorCausesTest extends EventsByHand {
                             ? CauseChain.of(all, all.getLast())
                             : why(new Subject.OfClient("checkout"));
             assertThat(why.links().getFirst().kind()).isEqualTo(Kind.ERROR);
-            assertThat(why.links().getFirst().text()).endsWith(error);
+            assertThat(why.links().getFirst().text())
+                    .endsWith(
+                            error.endsWith("AFTER_APPEND")
+                                    ? error + " (not confirmed: it may be stored)"
+                                    : error);
             assertThat(why.links()).as("%s", error).hasSizeGreaterThan(1);
             assertThat(why.links().get(1).text()).as("%s", error).isEqualTo(told.cause);
         }

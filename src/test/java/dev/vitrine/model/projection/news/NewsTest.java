@@ -346,6 +346,23 @@ final class NewsTest extends EventsByHand {
     }
 
     @Test
+    void errorAfterTheRecordWasStoredIsNoRefusal() {
+        answer(
+                "Produce",
+                "NOT_ENOUGH_REPLICAS_AFTER_APPEND",
+                "orders-0",
+                Map.of("orders", List.of(0)));
+
+        assertThat(new NewsFeed().of(projector.snapshot()))
+                .extracting(each -> each.text().toString())
+                .containsExactly(
+                        "A broker answered checkout with NOT_ENOUGH_REPLICAS_AFTER_APPEND, so the"
+                                + " outcome is unknown.");
+        assertThat(why(new Subject.OfClient("checkout")).links().getFirst().text())
+                .endsWith("(not confirmed: it may be stored)");
+    }
+
+    @Test
     void twoNewsAtOnceAreBothSaidAndAStormIsSummedUp() {
         setMinInSync(2);
         partition(List.of(2, 3), 2, 1, new Reason.BrokerFenced(1));

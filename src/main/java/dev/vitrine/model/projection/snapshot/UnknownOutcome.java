@@ -1,0 +1,37 @@
+package dev.vitrine.model.projection.snapshot;
+
+import dev.vitrine.support.text.Message;
+
+import java.util.Set;
+
+/// The errors after which a client does not know whether its request took effect. They are no
+/// refusals: a record may be in the leader's log, and may still be committed.
+public final class UnknownOutcome {
+    /// Also the name of the error with which a producer gives up after `delivery.timeout.ms`.
+    private static final String TIMED_OUT = "REQUEST_TIMED_OUT";
+
+    private static final Set<String> ERRORS =
+            Set.of(
+                    TIMED_OUT,
+                    // The leader stored the record, and then the ISR became too small.
+                    "NOT_ENOUGH_REPLICAS_AFTER_APPEND",
+                    // The client's name for a connection that ended before the answer.
+                    "NETWORK_EXCEPTION",
+                    // These two can come in the middle of a write.
+                    "KAFKA_STORAGE_ERROR",
+                    "UNKNOWN_SERVER_ERROR");
+
+    private UnknownOutcome() {}
+
+    /// @param error by Kafka's name
+    public static boolean follows(String error) {
+        return ERRORS.contains(error);
+    }
+
+    /// What such an error means for a record.
+    public static Message words(String error) {
+        return error.equals(TIMED_OUT)
+                ? Message.of("no answer in time: it may be stored")
+                : Message.of("not confirmed: it may be stored");
+    }
+}

@@ -1,0 +1,42 @@
+package dev.vitrine.picture.scene;
+
+import static dev.vitrine.support.text.Texts.english;
+import static dev.vitrine.support.text.Texts.say;
+
+import dev.vitrine.model.projection.snapshot.UnknownOutcome;
+import dev.vitrine.picture.shapes.Ink;
+
+/// How the stage shows an answer with an error to a producer.
+public enum ErrorLook {
+    /// The broker has not stored the records.
+    REFUSED(english("refused"), Ink.DANGER, Ink.DANGER_TEXT),
+    /// It may have stored them.
+    UNCONFIRMED(english("not confirmed"), Ink.WARNING, Ink.WARNING_TEXT);
+
+    private final String word;
+    private final Ink line;
+    private final Ink text;
+
+    ErrorLook(String word, Ink line, Ink text) {
+        this.word = word;
+        this.line = line;
+        this.text = text;
+    }
+
+    /// @param error by Kafka's name
+    public static ErrorLook of(String error) {
+        return UnknownOutcome.follows(error) ? UNCONFIRMED : REFUSED;
+    }
+
+    public String word() {
+        return say(word);
+    }
+
+    public Ink lineInk() {
+        return line;
+    }
+
+    public Ink textInk() {
+        return text;
+    }
+}
