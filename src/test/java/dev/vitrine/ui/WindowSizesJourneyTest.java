@@ -62,7 +62,7 @@ final class WindowSizesJourneyTest {
 
     private void speak(String language) {
         Fx.on(() -> {
-            open.window().lessons().setLanguage(language);
+            open.window().lessonList().setLanguage(language);
             return true;
         });
     }
