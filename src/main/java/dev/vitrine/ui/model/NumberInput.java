@@ -84,6 +84,12 @@ public record NumberInput(Unit unit, long min, long max) {
                 .orElse(typed.strip());
     }
 
+    /// A number as a field shows it. A fourth decimal tells `1.2340` from a number of thousands.
+    public static String text(BigDecimal number) {
+        String text = say("%s", number);
+        return isAmbiguous(text) ? text + "0" : text;
+    }
+
     private static boolean isAmbiguous(String text) {
         return AMBIGUOUS.matcher(text.strip()).matches();
     }

@@ -30,13 +30,15 @@ final class ClockForm extends AddForm {
         Fxml.load("clock-form.fxml", this);
         arrange();
         seconds.offer(Unit.SECONDS, 0, Fault.SKEW_MS_MAX / SECOND_MS, SKEW_S);
-        onSubmit(Optional::empty, () -> skew.accept(ms()));
-        onPress(behind, Optional::empty, () -> skew.accept(-ms()));
-        String already = say("It already shows the cluster's time.");
-        onPress(
-                reset,
-                () -> isRight ? Optional.of(already) : Optional.empty(),
-                () -> skew.accept(0));
+        onSubmit(() -> rejection(isRight, ms()), () -> skew.accept(ms()));
+        onPress(behind, () -> rejection(isRight, ms()), () -> skew.accept(-ms()));
+        onPress(reset, () -> rejection(isRight, 0), () -> skew.accept(0));
+    }
+
+    private static Optional<String> rejection(boolean isRight, long skewMs) {
+        return isRight && skewMs == 0
+                ? Optional.of(say("It already shows the cluster's time."))
+                : Optional.empty();
     }
 
     long ms() {

@@ -73,7 +73,7 @@ public final class NumberField extends Spinner<BigDecimal> {
                     new StringConverter<>() {
                         @Override
                         public String toString(@Nullable BigDecimal number) {
-                            return number == null ? "" : say("%s", number);
+                            return number == null ? "" : NumberInput.text(number);
                         }
 
                         @Override

@@ -20,6 +20,7 @@ import javafx.scene.layout.StackPane;
 import javafx.stage.Stage;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,6 +34,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
 /// The fields of the forms take a typed number, or say which numbers they take.
+@Tag("slow")
 final class NumberFieldTest {
     private static final String PARTITIONS = "#add-topic-partitions";
     private static final String EXPLANATION = "Partitions: Enter a whole number from 1 to 200.";
@@ -195,6 +197,32 @@ final class NumberFieldTest {
         });
 
         assertThat(((Forms.Consumer) added.getFirst()).processingMs()).isEqualTo(ms);
+    }
+
+    @Test
+    void aConfirmedNumberIsShownSoThatTheFieldTakesItAgain() {
+        List<Long> skews = new ArrayList<>();
+        run(() -> {
+            forms.show(anchor, new ClockForm("Clock", true, skews::add));
+            type("#clock-seconds", "1234 ms");
+            press(KeyCode.ENTER);
+        });
+
+        assertThat(skews).containsExactly(1_234L);
+    }
+
+    @Test
+    void aRightClockIsNotSetAheadByNothing() {
+        List<Long> skews = new ArrayList<>();
+        run(() -> {
+            forms.show(anchor, new ClockForm("Clock", true, skews::add));
+            type("#clock-seconds", "0");
+            press(KeyCode.ENTER);
+
+            assertThat(rejection("#clock")).isEqualTo("It already shows the cluster's time.");
+        });
+
+        assertThat(skews).isEmpty();
     }
 
     @Test
