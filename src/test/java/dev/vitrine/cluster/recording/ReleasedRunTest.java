@@ -12,6 +12,7 @@ import dev.vitrine.model.projection.news.NewsFeed;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /// The recording of d68d7dee: the shop gets `acks=1`, and broker 1 is cut off and reconnected.
+@Tag("slow")
 final class ReleasedRunTest {
     /// The sentences are read after this many events.
     private static final int EVENTS_PER_LOOK = 50;
