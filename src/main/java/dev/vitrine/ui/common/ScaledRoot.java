@@ -10,7 +10,8 @@ import javafx.scene.transform.Scale;
 /// The window's root. It scales the whole content.
 ///
 /// A small window is scaled only as long as its content keeps [#WIDE_FROM] by [#HEIGHT_MIN] pixels.
-/// For a projector the smallest letter is at least a fiftieth of the window's height.
+/// For a projector the smallest letter is at least a fiftieth of the window's height, as long as
+/// the content keeps [#WIDTH_MIN].
 public final class ScaledRoot extends Region {
     /// Below this width the window has its narrow arrangement.
     public static final double WIDE_FROM = 960;
@@ -68,7 +69,7 @@ public final class ScaledRoot extends Region {
     public static double factor(double wanted, double smallest, double width, double height) {
         double most = Math.max(1, Math.min(width / WIDE_FROM, height / HEIGHT_MIN));
         double needed = smallest > 0 ? height * PROJECTOR_SHARE / smallest : 1;
-        return Math.max(Math.min(wanted, most), needed);
+        return Math.max(Math.min(wanted, most), Math.min(needed, Math.max(1, width / WIDTH_MIN)));
     }
 
     @Override

@@ -43,6 +43,14 @@ class ScaledRootTest {
         assertThat(width / factor).isGreaterThanOrEqualTo(880);
     }
 
+    @ParameterizedTest
+    @CsvSource({"536, 974", "480, 1080"})
+    void onAProjectorATallWindowKeepsTheLeastWidth(double width, double height) {
+        double factor = ScaledRoot.factor(1, ScaledRoot.SMALLEST_LETTER, width, height);
+
+        assertThat(Math.round(width / factor)).isEqualTo(480);
+    }
+
     @Test
     void settlingStylesEachChange() {
         List<Double> widths =
