@@ -132,6 +132,33 @@ final class ModePairsTest {
                 .isEqualTo(to == Kind.LESSON ? new Progress(1, 1, false, 1, 2) : Progress.NONE);
     }
 
+    @Test
+    void aLessonThatStartsAgainReplaysNoStepOfTheRunBefore() {
+        StartOptions lesson =
+                new StartOptions(
+                        3,
+                        0,
+                        library.find("lesson-1").orElseThrow(),
+                        null,
+                        1,
+                        null,
+                        null,
+                        false,
+                        null);
+        try (OpenWindow window = OpenWindow.with(lesson, library)) {
+            open = window;
+            LessonModel model = open.window().lesson();
+            Await.until("the first step", () -> model.promptProperty().get() == Prompt.SHOW);
+            run(() -> open.window().lessons().continueLesson());
+            Await.until("its result", () -> model.promptProperty().get() == Prompt.CONTINUE);
+
+            run(() -> open.window().lessons().goTo(1, 1));
+
+            Await.until("the first step again", () -> model.promptProperty().get() == Prompt.SHOW);
+            assertThat(Fx.on(() -> model.review().replayableProperty().get())).isFalse();
+        }
+    }
+
     private void run(Runnable inWindow) {
         Fx.on(() -> {
             inWindow.run();

@@ -70,6 +70,10 @@ final class SeenSteps {
 
     /// The present step waits for something else now.
     void observe() {
+        if (model.phaseProperty().get() == Phase.IDLE) {
+            // The lesson has ended, but the view may still show its cluster.
+            return;
+        }
         Prompt prompt = model.promptProperty().get();
         if (prompt == Prompt.CONTINUE && result == null) {
             result = view.mark().orElse(null);
