@@ -17,6 +17,8 @@ import javafx.scene.control.ComboBoxBase;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Control;
 import javafx.scene.control.Labeled;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
 import javafx.scene.control.Slider;
 import javafx.scene.control.TextInputControl;
 import javafx.scene.control.Tooltip;
@@ -33,6 +35,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -115,9 +118,12 @@ final class RandomInputs {
 
     private final Random random;
     private final Stage stage;
+    private final Consumer<String> log;
     private final Robot robot = new Robot();
 
-    RandomInputs(Random random, Stage stage) {
+    /// @param log gets each input before it is made
+    RandomInputs(Random random, Stage stage, Consumer<String> log) {
+        this.log = log;
         this.random = random;
         this.stage = stage;
     }
@@ -127,31 +133,38 @@ final class RandomInputs {
     }
 
     /// @param stays whether it avoids the controls that end the mode
-    /// @return what it has done
-    String next(boolean stays) {
+    void next(boolean stays) {
         disableForbidden();
         List<Node> nodes = nodesInFront();
         int choice = random.nextInt(100);
         if (choice < 36) {
-            return click(controls(nodes, stays), MouseButton.PRIMARY, choice < 30 ? 1 : 2);
+            click(controls(nodes, stays), MouseButton.PRIMARY, choice < 30 ? 1 : 2);
+        } else if (choice < 39) {
+            click(
+                    elements(nodes).stream()
+                            .filter(each -> each.name().matches("(kill|restart|crash)-.*"))
+                            .toList(),
+                    MouseButton.PRIMARY,
+                    1);
         } else if (choice < 50) {
-            return click(elements(nodes), MouseButton.PRIMARY, choice < 47 ? 1 : 2);
+            click(elements(nodes), MouseButton.PRIMARY, choice < 47 ? 1 : 2);
         } else if (choice < 55) {
-            return click(elements(nodes), MouseButton.SECONDARY, 1);
+            click(elements(nodes), MouseButton.SECONDARY, 1);
         } else if (choice < 61) {
-            return click(
+            click(
                     controls(nodes.stream().filter(RandomInputs::leadsOn).toList(), false),
                     MouseButton.PRIMARY,
                     1);
         } else if (choice < 66) {
-            return drag(random.nextBoolean() ? elements(nodes) : controls(nodes, true));
+            drag(random.nextBoolean() ? elements(nodes) : controls(nodes, true));
         } else if (choice < 68) {
-            robot.mouseWheel(random.nextInt(-5, 6));
-            return "scroll";
-        } else if (choice < 76) {
-            return type(nodes);
+            scroll(oneOrAnywhere(elements(nodes)));
+        } else if (choice < 71) {
+            openForm();
+        } else if (choice < 78) {
+            type(nodes);
         } else if (choice < 99) {
-            return key(
+            key(
                     oneOf(KEYS),
                     oneOf(
                             List.of(
@@ -160,8 +173,9 @@ final class RandomInputs {
                                     List.of(),
                                     List.of(KeyCode.SHIFT),
                                     List.of(KeyCode.CONTROL))));
+        } else {
+            resize();
         }
-        return resize();
     }
 
     private static boolean leadsOn(Node node) {
@@ -298,30 +312,63 @@ final class RandomInputs {
         return new Target(at.getX() + ", " + at.getY(), at.add(stage.getX(), stage.getY()));
     }
 
-    private String click(List<Target> targets, MouseButton button, int times) {
+    /// The robot fails where there is no window, for example after a click has closed a wide menu.
+    private boolean moveTo(Point2D at) {
+        robot.mouseMove(at);
+        return Window.getWindows().stream()
+                .anyMatch(each ->
+                        new Rectangle2D(
+                                        each.getX(),
+                                        each.getY(),
+                                        each.getScene().getWidth(),
+                                        each.getScene().getHeight())
+                                .contains(at));
+    }
+
+    private void click(List<Target> targets, MouseButton button, int times) {
         Target target = oneOrAnywhere(targets);
-        robot.mouseMove(target.at());
-        for (int i = 0; i < times; i++) {
+        log.accept("click %s with the %s button, %d times".formatted(target.name(), button, times));
+        for (int i = 0; i < times && moveTo(target.at()); i++) {
             robot.mouseClick(button);
         }
-        return (times == 2
-                        ? "double-click "
-                        : button == MouseButton.SECONDARY ? "right-click " : "click ")
-                + target.name();
     }
 
-    private String drag(List<Target> targets) {
+    private void scroll(Target target) {
+        log.accept("scroll over " + target.name());
+        if (moveTo(target.at())) {
+            robot.mouseWheel(random.nextInt(-5, 6));
+        }
+    }
+
+    private void drag(List<Target> targets) {
         Target from = oneOrAnywhere(targets);
         Target to = oneOrAnywhere(random.nextBoolean() ? targets : List.of());
-        robot.mouseMove(from.at());
-        robot.mousePress(MouseButton.PRIMARY);
-        robot.mouseMove(from.at().midpoint(to.at()));
-        robot.mouseMove(to.at());
-        robot.mouseRelease(MouseButton.PRIMARY);
-        return "drag " + from.name() + " to " + to.name();
+        log.accept("drag " + from.name() + " to " + to.name());
+        if (moveTo(from.at())) {
+            robot.mousePress(MouseButton.PRIMARY);
+            robot.mouseMove(from.at().midpoint(to.at()));
+            robot.mouseMove(to.at());
+            robot.mouseRelease(MouseButton.PRIMARY);
+        }
     }
 
-    private String type(List<Node> nodes) {
+    /// Few random clicks get through a menu, so this takes the short way.
+    private void openForm() {
+        String id =
+                oneOf(List.of("addTopic", "addTopic", "addProducer", "addConsumer", "addFault"));
+
+        log.accept("choose " + id);
+        shown(stage.getScene().getRoot())
+                .flatMap(each ->
+                        each instanceof MenuButton menu
+                                ? Menus.all(menu.getItems())
+                                : Stream.empty())
+                .filter(each -> id.equals(each.getId()) && each.isVisible() && !each.isDisable())
+                .findFirst()
+                .ifPresent(MenuItem::fire);
+    }
+
+    private void type(List<Node> nodes) {
         List<Node> fields =
                 nodes.stream()
                         .filter(each ->
@@ -330,12 +377,14 @@ final class RandomInputs {
                                         && !field.isDisabled())
                         .toList();
         if (fields.isEmpty()) {
-            return click(controls(nodes, true), MouseButton.PRIMARY, 1);
+            click(controls(nodes, true), MouseButton.PRIMARY, 1);
+            return;
         }
         TextInputControl field = (TextInputControl) oneOf(fields);
         // A spinner and a combo box have the focus for their field.
         Node owner = field.getParent() instanceof Control whole ? whole : field;
         String text = oneOf(TEXTS);
+        log.accept("type \"" + text + "\" into " + name(owner));
         owner.requestFocus();
         field.selectAll();
         field.replaceSelection("");
@@ -352,25 +401,20 @@ final class RandomInputs {
                                         false,
                                         false,
                                         false)));
-        return "type \""
-                + text
-                + "\" into "
-                + name(owner)
-                + ", "
-                + key(oneOf(List.of(KeyCode.ENTER, KeyCode.TAB, KeyCode.UP)), List.of());
+        key(oneOf(List.of(KeyCode.ENTER, KeyCode.TAB, KeyCode.UP)), List.of());
     }
 
-    String key(KeyCode key, List<KeyCode> modifiers) {
+    void key(KeyCode key, List<KeyCode> modifiers) {
+        log.accept("key " + (modifiers.isEmpty() ? "" : modifiers + " ") + key);
         modifiers.forEach(robot::keyPress);
         robot.keyType(key);
         modifiers.forEach(robot::keyRelease);
-        return "key " + (modifiers.isEmpty() ? "" : modifiers + " ") + key;
     }
 
-    private String resize() {
+    private void resize() {
         boolean isUsual = random.nextBoolean();
         stage.setWidth(isUsual ? 1366 : random.nextInt((int) stage.getMinWidth(), 1600));
         stage.setHeight(isUsual ? 768 : random.nextInt((int) stage.getMinHeight(), 1000));
-        return "resize to " + stage.getWidth() + " x " + stage.getHeight();
+        log.accept("resize to " + stage.getWidth() + " x " + stage.getHeight());
     }
 }

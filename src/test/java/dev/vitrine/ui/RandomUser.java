@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.UnexpectedErrors;
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.run.player.replay.PuzzleAttempt;
 import dev.vitrine.ui.common.ScaledRoot;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.course.StartOptions;
@@ -38,7 +39,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
@@ -81,8 +81,8 @@ final class RandomUser implements AutoCloseable {
     /// More clicks and keys than any screen needs to reach the course.
     private static final int WAY_OUT_MAX = 12;
 
-    private static final int VISIT_INPUTS_MAX = 250;
-    private static final int BURST_MAX = 6;
+    private static final int VISIT_INPUTS_MAX = 300;
+    private static final int BURST_MAX = 12;
 
     /// How long the user looks at most, before the next input.
     private static final int LOOK_FRAMES_MAX = 60;
@@ -114,7 +114,8 @@ final class RandomUser implements AutoCloseable {
                 Fx.on(() -> {
                     open.window().files().answer(this::chooseFile);
                     watchEndings(open.window().lesson());
-                    return new RandomInputs(random, (Stage) open.window().scene().getWindow());
+                    return new RandomInputs(
+                            random, (Stage) open.window().scene().getWindow(), steps::add);
                 });
     }
 
@@ -169,16 +170,24 @@ final class RandomUser implements AutoCloseable {
                 input(() -> hands.next(stays));
             }
             check();
-            if (random.nextInt(25) == 0) {
+            if (random.nextInt(8) == 0) {
                 undoWhilePaused();
             }
         }
         changeMode();
     }
 
-    private void input(Callable<String> input) {
-        steps.add(Fx.on(input));
+    private void input(Runnable input) {
+        Fx.on(() -> {
+            input.run();
+            return true;
+        });
         inputs++;
+    }
+
+    private void input(String name, Runnable input) {
+        steps.add(name);
+        input(input);
     }
 
     /// Waits for some frames, or until the condition holds.
@@ -195,10 +204,7 @@ final class RandomUser implements AutoCloseable {
     }
 
     private void fire(String id) {
-        input(() -> {
-            shown(id).ifPresent(button -> ((ButtonBase) button).fire());
-            return "press " + id;
-        });
+        input("press " + id, () -> shown(id).ifPresent(button -> ((ButtonBase) button).fire()));
     }
 
     private void changeMode() {
@@ -209,7 +215,7 @@ final class RandomUser implements AutoCloseable {
                     case 0, 1, 2 -> "course-explore";
                     case 3 -> "lesson-first-producer";
                     case 4 -> "more-own";
-                    case 5 -> "lesson-puzzle-" + random.nextInt(1, 3);
+                    case 5, 6 -> "lesson-puzzle-" + random.nextInt(1, 3);
                     default -> "lesson-" + library.ids().get(random.nextInt(library.ids().size()));
                 };
         chooseInCourse(id);
@@ -218,25 +224,31 @@ final class RandomUser implements AutoCloseable {
                     open.window().shown().nodes().stream()
                             .anyMatch(each -> each.isUp() && !each.fenced()));
             look(() -> !open.window().shown().clients().isEmpty());
+            look(() ->
+                    !open.window().lesson().puzzle().isShown()
+                            || open.window().lesson().puzzle().stateProperty().get().phase()
+                                    != PuzzleAttempt.Phase.STARTING);
         }
     }
 
     private void chooseInCourse(String id) {
-        input(() -> {
-            shown("lesson-search").ifPresent(search -> ((TextInputControl) search).clear());
-            return "clear the search";
-        });
+        input(
+                "clear the search",
+                () ->
+                        shown("lesson-search")
+                                .ifPresent(search -> ((TextInputControl) search).clear()));
         if (look(() -> shown(id).isPresent())) {
-            input(() -> {
-                if (shown(id).orElse(null) instanceof MenuButton menu) {
-                    Menus.all(Menus.itemsOf(menu))
-                            .filter(each -> "edit-lesson".equals(each.getId()))
-                            .forEach(MenuItem::fire);
-                } else {
-                    shown(id).ifPresent(button -> ((ButtonBase) button).fire());
-                }
-                return "choose " + id;
-            });
+            input(
+                    "choose " + id,
+                    () -> {
+                        if (shown(id).orElse(null) instanceof MenuButton menu) {
+                            Menus.all(Menus.itemsOf(menu))
+                                    .filter(each -> "edit-lesson".equals(each.getId()))
+                                    .forEach(MenuItem::fire);
+                        } else {
+                            shown(id).ifPresent(button -> ((ButtonBase) button).fire());
+                        }
+                    });
             fire("discard-cluster");
         }
     }

@@ -1,6 +1,7 @@
 package dev.vitrine.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.vitrine.Sweep;
 
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.nio.LongBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,7 +28,7 @@ import java.util.stream.Stream;
 final class RandomUserTest {
     private static final int ROUNDS = 5;
 
-    /// The first round fills caches. After it, less than this may be chance.
+    /// Less growth in a round comes from caches, such as the pictures of the course.
     private static final long HEAP_STEP_MB = 2;
 
     private static final int STEPS_SHOWN = 40;
@@ -56,6 +58,7 @@ final class RandomUserTest {
                     }
                     user.rest();
                     Await.until("the end of all clusters", RandomUserTest::isNoClusterRunning);
+                    clearSoftReferences();
                     heap.add(Footprint.liveHeapBytes() >> 20);
                     threads.add((long) ManagementFactory.getThreadMXBean().getThreadCount());
                 }
@@ -73,6 +76,18 @@ final class RandomUserTest {
                         seed, user.inputs(), heap, threads);
             }
         }
+    }
+
+    /// JavaFX's renderer keeps an image of each size that it has used, often more than 100 MB. That
+    /// is no leak: Java frees such soft references before it runs out of memory.
+    private static void clearSoftReferences() {
+        int moreThanTheHeap =
+                (int)
+                        Math.min(
+                                Runtime.getRuntime().maxMemory() / Long.BYTES,
+                                Integer.MAX_VALUE - 8);
+        assertThatThrownBy(() -> LongBuffer.allocate(moreThanTheHeap))
+                .isInstanceOf(OutOfMemoryError.class);
     }
 
     private static boolean isNoClusterRunning() {
