@@ -126,13 +126,12 @@ final class SyntaxMistake {
                 : "found \"" + found + "\", expected a comma";
     }
 
-    /// The parser has read the word, and stands behind it.
+    /// The parser has read the word, and points at its beginning.
     private LessonFileException bareValue() {
         String word = reason.split("'", 3)[1];
-        int start = Math.max(0, text.lastIndexOf(word, position - word.length()));
         String small = word.toLowerCase(Locale.ROOT);
         return at(
-                start,
+                position,
                 List.of("true", "false", "null").contains(small)
                         ? "write " + small + " in small letters"
                         : "write a text in quotation marks: \"" + word + "\"");
