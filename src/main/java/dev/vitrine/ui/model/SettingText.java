@@ -51,6 +51,7 @@ public final class SettingText {
             case "isolation.level" -> say("which records it may read (%s)", name);
             case "partitioner.class" -> say("how it picks a partition (%s)", name);
             case "max.poll.interval.ms" -> say("time limit for its work (%s)", name);
+            case "transaction.timeout.ms" -> say("time limit for a transaction (%s)", name);
             case "retention.ms" -> say("time to keep (%s)", name);
             case "cleanup.policy" -> say("how it cleans up (%s)", name);
             default -> name;
