@@ -98,6 +98,9 @@ final class TextsAreNotReadBackTest {
                             "Kafka's name of an error, the value of acks, and names of topics"),
                     Map.entry("ui.model.ActivityLines", "what a person searches for"),
                     Map.entry("ui.model.Assignors", "the choice in a form"),
+                    Map.entry("ui.model.NumberInput", "a typed number, and the name of a setting"),
+                    Map.entry(
+                            "model.projection.snapshot.UnknownOutcome", "Kafka's names of errors"),
                     Map.entry("ui.model.ClusterStatus", "the bootstrap addresses"),
                     Map.entry("ui.model.ConfigWarnings", "the value of cleanup.policy"),
                     Map.entry("ui.model.DiagnosisCount", "the name of an MBean"),
