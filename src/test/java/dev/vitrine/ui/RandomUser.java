@@ -81,7 +81,9 @@ final class RandomUser implements AutoCloseable {
     /// More clicks and keys than any screen needs to reach the course.
     private static final int WAY_OUT_MAX = 12;
 
-    private static final int VISIT_INPUTS_MAX = 300;
+    private static final int VISIT_INPUTS_MAX = 400;
+
+    /// The most inputs between two frames, as on a very slow computer.
     private static final int BURST_MAX = 12;
 
     /// How long the user looks at most, before the next input.
@@ -166,11 +168,17 @@ final class RandomUser implements AutoCloseable {
         boolean stays = random.nextInt(3) > 0;
         int until = inputs + random.nextInt(VISIT_INPUTS_MAX);
         while (inputs < until) {
-            for (int i = random.nextInt(BURST_MAX); i >= 0; i--) {
-                input(() -> hands.next(stays));
-            }
+            int burst = 1 + random.nextInt(BURST_MAX);
+            Fx.on(() -> {
+                for (int i = 0; i < burst; i++) {
+                    hands.next(stays);
+                    open.window().scene().getRoot().layout();
+                }
+                return true;
+            });
+            inputs += burst;
             check();
-            if (random.nextInt(8) == 0) {
+            if (random.nextInt(12) == 0) {
                 undoWhilePaused();
             }
         }
