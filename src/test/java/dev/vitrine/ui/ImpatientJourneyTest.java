@@ -7,6 +7,7 @@ import dev.vitrine.cluster.workload.ProducerPlan;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.model.fault.Fault;
 import dev.vitrine.run.action.ActionLog;
+import dev.vitrine.ui.action.AddActions;
 import dev.vitrine.ui.action.FaultActions;
 import dev.vitrine.ui.model.Forms;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /// A user who does not wait for the cluster.
 @Tag("slow")
@@ -113,6 +115,30 @@ final class ImpatientJourneyTest {
         togglePause(false);
 
         Await.until("broker 2 is down", () -> !open.window().shown().isUp(2));
+    }
+
+    @Test
+    void aRequestThatWaitsForTheClusterStopsNeitherTheWindowNorARepair() {
+        open.session().apply(new Fault.Kill(2, false));
+        open.session().apply(new Fault.Kill(3, false));
+        Await.until("no controller", () -> !open.window().shown().controller().isKnown());
+        CompletableFuture<?> added =
+                Fx.on(() ->
+                        new AddActions(open.window().current(), open.window().notifications())
+                                .add(new Forms.Topic("orders", 1, 1, 1)));
+        // While time stands still, the request never gives up.
+        togglePause(true);
+
+        open.choose("new-cluster-empty");
+        open.click("#keep-cluster");
+        Fx.on(() -> {
+            new FaultActions(open.window().current()).apply(new Fault.Restart(2));
+            return true;
+        });
+        togglePause(false);
+
+        Await.until("the answer", added::isDone);
+        assertThat(added).isCompleted();
     }
 
     @Test

@@ -255,25 +255,21 @@ public final class ActionExecutor {
         // A change of the time has no outcome, and a saved lesson leaves it out.
         return scripted || action instanceof Action.Time
                 ? begunAndLogged(action, scripted, false)
-                : UserRequest.call(request -> loggedIn(request, action));
+                : UserRequest.call(
+                        request -> actionLog.whileUnderWay(() -> loggedIn(request, action)));
     }
 
     private CompletableFuture<Void> loggedIn(UserRequest request, Action action) {
-        // Otherwise the lesson could see the effect before the log has the action. It would take
-        // the effect for an accident, and offer to repair it.
-        synchronized (actionLog) {
-            if (!request.hasBegun()) {
-                workload.publish(new Event.ActionBegan(Event.OUTSIDE, cluster.clock().nowMs()));
-            }
-            Optional<ActionReport> report = ActionReport.of(action);
-            report.filter(it -> it.action().isRequest()).ifPresent(this::publish);
-            CompletableFuture<Void> effect = begunAndLogged(action, false, request.hasBegun());
-            request.add(
-                    action,
-                    all -> workload.publish(RequestReport.of(all, cluster.clock().nowMs())));
-            report.filter(it -> !it.action().isRequest()).ifPresent(this::publish);
-            return effect;
+        if (!request.hasBegun()) {
+            workload.publish(new Event.ActionBegan(Event.OUTSIDE, cluster.clock().nowMs()));
         }
+        Optional<ActionReport> report = ActionReport.of(action);
+        report.filter(it -> it.action().isRequest()).ifPresent(this::publish);
+        CompletableFuture<Void> effect = begunAndLogged(action, false, request.hasBegun());
+        request.add(
+                action, all -> workload.publish(RequestReport.of(all, cluster.clock().nowMs())));
+        report.filter(it -> !it.action().isRequest()).ifPresent(this::publish);
+        return effect;
     }
 
     private void publish(ActionReport report) {

@@ -7,6 +7,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// All actions on a cluster, by the steps of a lesson and by the user, with the cluster's time. A
@@ -51,6 +53,10 @@ public final class ActionLog {
 
     private final List<Entry> entries = new ArrayList<>();
     private long fullAtMs = Long.MAX_VALUE;
+
+    /// The actions that have begun and are not in the log yet.
+    private int underWay;
+
     private volatile List<Done> newest = List.of();
 
     private Consumer<Done> listener = _ -> {};
@@ -73,6 +79,29 @@ public final class ActionLog {
         }
     }
 
+    /// Runs work that begins an action and adds it. It holds no lock meanwhile: a request can wait
+    /// for the cluster until the user repairs it.
+    <T> T whileUnderWay(Supplier<T> work) {
+        countUnderWay(1);
+        try {
+            return work.get();
+        } finally {
+            countUnderWay(-1);
+        }
+    }
+
+    private synchronized void countUnderWay(int change) {
+        underWay += change;
+        notifyAll();
+    }
+
+    /// Counts logged actions. It does not wait for an action that is running.
+    public synchronized long count(Predicate<Done> isCounted) {
+        return entries.stream()
+                .filter(each -> each instanceof Done done && isCounted.test(done))
+                .count();
+    }
+
     /// The newest actions, at most [#NEWEST_MAX]. It does not wait for an action that is running.
     public List<Done> newest() {
         return newest;
@@ -83,13 +112,23 @@ public final class ActionLog {
         return fullAtMs;
     }
 
-    /// The actions up to a time, in order.
+    /// The actions up to a time, in order. It waits as [#until] does.
     public List<Done> actionsUntil(long ms) {
         return until(ms).stream().filter(Done.class::isInstance).map(Done.class::cast).toList();
     }
 
-    /// All entries up to a time, in order.
+    /// All entries up to a time, in order. It waits for the user's actions that are running, so it
+    /// is not for the JavaFX thread. Otherwise a lesson could see an effect before the log has its
+    /// action. It would take the effect for an accident, and offer to repair it.
     public synchronized List<Entry> until(long ms) {
+        try {
+            while (underWay > 0) {
+                wait();
+            }
+        } catch (InterruptedException e) {
+            // The caller's next wait ends its thread.
+            Thread.currentThread().interrupt();
+        }
         return entries.stream()
                 .filter(entry -> entry.atMs() <= ms)
                 .sorted(Comparator.comparingLong(Entry::atMs))

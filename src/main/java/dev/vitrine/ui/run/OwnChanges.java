@@ -58,8 +58,6 @@ public final class OwnChanges {
     }
 
     private long count() {
-        return log.actionsUntil(Long.MAX_VALUE).stream()
-                .filter(done -> !done.scripted() && !(done.action() instanceof Action.Time))
-                .count();
+        return log.count(done -> !done.scripted() && !(done.action() instanceof Action.Time));
     }
 }
