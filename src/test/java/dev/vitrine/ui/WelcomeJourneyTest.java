@@ -69,7 +69,7 @@ final class WelcomeJourneyTest {
                     "Two of three brokers are dead, so nobody can choose a new leader.");
             assertThat(Fx.on(() -> text(open, "#sentence")))
                     .isEqualTo(
-                            "The kitchen waits for orders. These brokers are the controllers, too."
+                            "The kitchen waits for orders. These brokers also manage the cluster."
                                     + " Restart one (↻).");
             open.click(open.window().layout().stage(), "restart-2");
             awaitText(open, "#sentence", "Orders lost: 0. The kitchen goes on cooking.");

@@ -99,8 +99,8 @@ record ClusterFindings(Snapshot now, Waits waits) {
             return Message.EMPTY;
         }
         return areDead
-                ? Message.of("These brokers are the controllers, too. Restart one (↻).")
-                : Message.of("These brokers are the controllers, too.");
+                ? Message.of("These brokers also manage the cluster. Restart one (↻).")
+                : Message.of("These brokers also manage the cluster.");
     }
 
     private static Message tooFewBrokers(int silent, int all, boolean areDead) {

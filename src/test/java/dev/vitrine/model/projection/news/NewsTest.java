@@ -312,7 +312,7 @@ final class NewsTest extends EventsByHand {
         assertThat(headline())
                 .containsExactly(
                         "Two of three brokers are dead, so nobody can choose a new leader.",
-                        "These brokers are the controllers, too. Restart one (↻).");
+                        "These brokers also manage the cluster. Restart one (↻).");
         kill(3);
         assertThat(headline().getFirst())
                 .isEqualTo("All brokers are down, so nobody stores new records.");
