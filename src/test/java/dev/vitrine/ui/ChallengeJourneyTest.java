@@ -94,7 +94,7 @@ final class ChallengeJourneyTest {
                     .progress()
                     .store(
                             new ProgressEvent(
-                                    exercise, LESSONS.read(exercise), new ProgressEvent.Tested(2)));
+                                    exercise, LESSONS.read(exercise), new ProgressEvent.Tested(1)));
             return true;
         });
         open.click("#to-lessons");
@@ -117,7 +117,7 @@ final class ChallengeJourneyTest {
                                 "challenge-lost-payments",
                                 Map.of("shop acks", "all", "payments min.insync.replicas", "1")));
         assertThat(sheet.exercises())
-                .containsExactly(new AnswerSheet.Tests(Catalogue.idOf(exercise), 2, 3));
+                .containsExactly(new AnswerSheet.Tests(Catalogue.idOf(exercise), 1, 2));
 
         open.click("#course #other-student");
         assertThat(text(open, "#course #saved-answers")).contains("Saved files stay.");
