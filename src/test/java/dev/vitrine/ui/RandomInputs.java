@@ -358,6 +358,11 @@ final class RandomInputs {
                 oneOf(List.of("addTopic", "addTopic", "addProducer", "addConsumer", "addFault"));
 
         log.accept("choose " + id);
+        choose(id);
+    }
+
+    /// Does nothing unless a menu of the window offers the item.
+    void choose(String id) {
         shown(stage.getScene().getRoot())
                 .flatMap(each ->
                         each instanceof MenuButton menu

@@ -81,10 +81,10 @@ final class RandomUser implements AutoCloseable {
     /// More clicks and keys than any screen needs to reach the course.
     private static final int WAY_OUT_MAX = 12;
 
-    private static final int VISIT_INPUTS_MAX = 400;
+    private static final int VISIT_INPUTS_MAX = 600;
 
     /// The most inputs between two frames, as on a very slow computer.
-    private static final int BURST_MAX = 12;
+    private static final int BURST_MAX = 24;
 
     /// How long the user looks at most, before the next input.
     private static final int LOOK_FRAMES_MAX = 60;
@@ -178,7 +178,7 @@ final class RandomUser implements AutoCloseable {
             });
             inputs += burst;
             check();
-            if (random.nextInt(12) == 0) {
+            if (random.nextInt(20) == 0) {
                 undoWhilePaused();
             }
         }
@@ -290,6 +290,13 @@ final class RandomUser implements AutoCloseable {
         if (session == null
                 || Fx.on(() -> shown("undo").isEmpty() || shown("time-pause").isEmpty())) {
             return;
+        }
+        if (random.nextBoolean() && !session.cluster().clock().isPaused()) {
+            // Most other actions can be undone while time is paused.
+            input("choose addTopic", () -> hands.choose("addTopic"));
+            check();
+            fire("add-topic-submit");
+            look(() -> shown("add-topic").isEmpty());
         }
         String refusal = "while time is paused";
         if (!session.cluster().clock().isPaused()) {

@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/// Lets a [RandomUser] use the window. `-Dseeds=1..10 -Dinputs=5000` makes a long run. The threads
+/// Lets a [RandomUser] use the window. `-Dseeds=1..20 -Dinputs=2500` makes a long run. The threads
 /// are real, so a seed repeats its choices only as long as the window shows the same.
 @Tag("slow")
 @Tag(Sweep.ONLY_WHOLE)
@@ -44,7 +44,7 @@ final class RandomUserTest {
     }
 
     private void play(long seed) throws IOException {
-        int inputs = Integer.getInteger("inputs", 1_000);
+        int inputs = Integer.getInteger("inputs", 2_000);
         List<Long> heap = new ArrayList<>();
         List<Long> threads = new ArrayList<>();
         try (RandomUser user = new RandomUser(seed, home.resolve("seed-" + seed))) {
