@@ -81,7 +81,7 @@ final class RandomUser implements AutoCloseable {
     /// More clicks and keys than any screen needs to reach the course.
     private static final int WAY_OUT_MAX = 12;
 
-    private static final int VISIT_INPUTS_MAX = 600;
+    private static final int VISIT_INPUTS_MAX = 400;
 
     /// The most inputs between two frames, as on a very slow computer.
     private static final int BURST_MAX = 24;
@@ -163,10 +163,16 @@ final class RandomUser implements AutoCloseable {
 
     // ---- inputs ----
 
-    /// Makes random inputs on the screen that is shown, and then goes to another mode.
+    /// Goes to another mode, and makes random inputs there. The first visit is to the first screen.
     void visit() {
+        if (inputs > 0) {
+            changeMode();
+        }
         boolean stays = random.nextInt(3) > 0;
-        int until = inputs + random.nextInt(VISIT_INPUTS_MAX);
+        int until = inputs + 1 + random.nextInt(VISIT_INPUTS_MAX);
+        if (random.nextBoolean()) {
+            undoWhilePaused();
+        }
         while (inputs < until) {
             int burst = 1 + random.nextInt(BURST_MAX);
             Fx.on(() -> {
@@ -178,11 +184,10 @@ final class RandomUser implements AutoCloseable {
             });
             inputs += burst;
             check();
-            if (random.nextInt(20) == 0) {
+            if (random.nextInt(40) == 0) {
                 undoWhilePaused();
             }
         }
-        changeMode();
     }
 
     private void input(Runnable input) {
@@ -286,12 +291,13 @@ final class RandomUser implements AutoCloseable {
 
     /// An undo that is refused must stay on the button.
     private void undoWhilePaused() {
+        fire("time-live");
+        check();
         Session session = Fx.on(() -> open.window().session());
-        if (session == null
-                || Fx.on(() -> shown("undo").isEmpty() || shown("time-pause").isEmpty())) {
+        if (session == null || Fx.on(() -> shown("time-pause").isEmpty())) {
             return;
         }
-        if (random.nextBoolean() && !session.cluster().clock().isPaused()) {
+        if (random.nextInt(4) > 0 && !session.cluster().clock().isPaused()) {
             // Most other actions can be undone while time is paused.
             input("choose addTopic", () -> hands.choose("addTopic"));
             check();
