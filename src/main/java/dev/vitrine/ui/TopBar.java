@@ -157,6 +157,8 @@ final class TopBar implements RunTitle {
                 new CustomMenuItem(
                         new Group(
                                 new VBox(PanelParts.text(trouble.text(), Styles.STRONG), meaning)));
+        // The text can name an error of Kafka. JavaFX fails on a mnemonic in such an item.
+        item.setMnemonicParsing(false);
         item.setText(trouble.text());
         item.setOnAction(
                 trouble.equals(status.violated())

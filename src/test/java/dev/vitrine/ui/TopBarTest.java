@@ -228,6 +228,15 @@ class TopBarTest {
                         "1200 under-replicated");
     }
 
+    @Test
+    void noProblemInTheMenuHasAMnemonic() {
+        MenuButton menu = Fx.on(() -> (MenuButton) node(bar(FREE_PLAY, ILL, 960), "problems"));
+
+        assertThat(Fx.on(() -> Menus.itemsOf(menu)))
+                .isNotEmpty()
+                .noneMatch(MenuItem::isMnemonicParsing);
+    }
+
     /// From a notebook's window on, and on a projector, whose bar is 982 pixels wide.
     @ParameterizedTest
     @ValueSource(doubles = {982, 1_280, 1_440})
