@@ -149,7 +149,7 @@ class StageElementsTest {
                 double contrast =
                         Palette.contrast(palette.color(label.paint()), palette.color(label.on()));
                 assertThat(contrast)
-                        .as("%s '%s'", theme, label.text())
+                        .as("%s, %s: %s", exhibit.name(), theme, label)
                         .isGreaterThanOrEqualTo(CONTRAST_MIN);
             }
         }

@@ -3,6 +3,7 @@ package dev.vitrine.ui.theme;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.picture.shapes.Colour;
+import dev.vitrine.picture.shapes.Paint;
 import dev.vitrine.picture.shapes.Palette;
 
 import javafx.scene.paint.Color;
@@ -64,6 +65,18 @@ class ThemeTest {
                 .isGreaterThan(TEXT_CONTRAST_MIN);
         assertThat(contrast(palette, Colour.DEAD_TEXT, Colour.DEAD_CARD))
                 .isGreaterThan(TEXT_CONTRAST_MIN);
+    }
+
+    @ParameterizedTest
+    @EnumSource(Theme.class)
+    void lettersAreReadableOnEveryHue(Theme theme) {
+        Palette palette = theme.palette();
+        for (int hue = 0; hue < Colour.HUES; hue++) {
+            Colour fill = Colour.hue(hue);
+            assertThat(contrast(palette, palette.letterOn(Paint.of(fill)), fill))
+                    .as("letters on %s", fill)
+                    .isGreaterThanOrEqualTo(TEXT_CONTRAST_MIN);
+        }
     }
 
     @ParameterizedTest
