@@ -15,6 +15,24 @@ final class TimingPresetTest {
     /// The coordinator reads a member's heartbeats only after it has answered its commit.
     @ParameterizedTest
     @EnumSource
+    void aCommitTimesOutBeforeASession(TimingPreset timings) {
+        assertThat(ms("offsets.commit.timeout.ms", timings))
+                .isLessThan(ms("session.timeout.ms", timings))
+                .isLessThan(ms("group.consumer.session.timeout.ms", timings));
+    }
+
+    private static int ms(String setting, TimingPreset timings) {
+        return TimingPreset.table().stream()
+                .filter(row -> row.setting().equals(setting))
+                .findFirst()
+                .orElseThrow()
+                .ms(timings);
+    }
+
+    /// Only the followers' fetches are held. Behind a held fetch of its own, the consumer could not
+    /// ask for its coordinator again.
+    @ParameterizedTest
+    @EnumSource
     void aMemberStaysInItsGroupWhileItsCommitWaits(TimingPreset timings) throws Exception {
         Lesson lesson =
                 LessonReader.read(
@@ -33,8 +51,9 @@ final class TimingPresetTest {
                           "chapters": [{ "title": "C", "steps": [
                             { "wait": [{ "until": "committed(kitchen, orders-0) > 0" }] },
                             { "let": { "before": "acknowledged(shop)" },
-                              "act": [{ "fault": "hold FETCH any->1" }, { "fault": "hold FETCH any->2" },
-                                      { "fault": "hold FETCH any->3" }],
+                              "act": [{ "fault": "hold FETCH 2->1" }, { "fault": "hold FETCH 3->1" },
+                                      { "fault": "hold FETCH 1->2" }, { "fault": "hold FETCH 3->2" },
+                                      { "fault": "hold FETCH 1->3" }, { "fault": "hold FETCH 2->3" }],
                               "wait": [{ "until": "acknowledged(shop) > before + 30" }],
                               "expect": [{ "fact": "It stays.", "always": "members(kitchen) == 1" }] }
                           ] }]
