@@ -105,7 +105,7 @@ final class KafkaProcess {
                             "node.id",
                             "" + node.nodeId(),
                             "directory.id",
-                            Uuid.randomUuid().toString()));
+                            directoryId(node).toString()));
         }
         Path file = data.resolveSibling("server.properties");
         write(file, settings(node, cluster));
@@ -118,6 +118,12 @@ final class KafkaProcess {
                         ProcessBuilder.Redirect.appendTo(
                                 logs.resolve(node.nodeId() + ".log").toFile()))
                 .start();
+    }
+
+    /// A wiped disk keeps its id. With a new id, a race in Kafka decides whether a partition gets a
+    /// leader: see "Differences that no script shows" in `CONFORMANCE.md`.
+    private static Uuid directoryId(NodeConfig node) {
+        return new Uuid(1, node.nodeId());
     }
 
     private static Map<String, String> settings(NodeConfig node, RelayedCluster cluster) {
