@@ -17,7 +17,6 @@ import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.model.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.model.projection.snapshot.Snapshot.Lag;
 import dev.vitrine.model.projection.snapshot.Snapshot.NodeState;
-import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.model.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.model.projection.snapshot.Subject;
@@ -330,12 +329,16 @@ record ConsumerFindings(Snapshot now, Waits waits, ClientActivity client) {
                 : Optional.empty();
     }
 
-    /// Whether a node can be why the client has not fetched since a time. One that failed long
-    /// after cannot.
-    private boolean mayHaveStopped(NodeView node, long lastFetchMs) {
-        boolean hasFailedLater =
-                node.state() != NodeState.RUNNING && node.sinceMs() > lastFetchMs + OVERDUE_MS;
-        return !waits.nodes().works(node.id()) && !hasFailedLater;
+    /// Whether a node or a link fault can be why the client has not fetched since a time. A failure
+    /// that began long after that time cannot.
+    private boolean mayBeStoppedByFailure(long lastFetchMs) {
+        long latestMs = lastFetchMs + OVERDUE_MS;
+        return now.diagnostics().obstacles().linkFaults().stream()
+                        .anyMatch(fault -> fault.sinceMs() <= latestMs)
+                || now.nodes().stream()
+                        .filter(node -> !waits.nodes().works(node.id()))
+                        .anyMatch(node ->
+                                node.state() == NodeState.RUNNING || node.sinceMs() <= latestMs);
     }
 
     private Optional<Finding> notFetching() {
@@ -356,8 +359,7 @@ record ConsumerFindings(Snapshot now, Waits waits, ClientActivity client) {
         if (now.atMs() - lastMs < OVERDUE_MS
                 || now.atMs() - stableMs < AFTER_REBALANCE_MS
                 || assigned().stream().noneMatch(this::isSubscribed)
-                || !now.diagnostics().obstacles().linkFaults().isEmpty()
-                || now.nodes().stream().anyMatch(node -> mayHaveStopped(node, lastMs))) {
+                || mayBeStoppedByFailure(lastMs)) {
             return Optional.empty();
         }
         return Optional.of(

@@ -170,4 +170,24 @@ final class ConsumerLookAlikesTest extends ScriptedPrograms {
         assertThat(said(Kind.NOT_FETCHING)).isEmpty();
         assertThat(said(Kind.COMMIT_STANDS)).contains("at offset 5 for 5 s");
     }
+
+    @Test
+    void aCutLongAfterTheLastFetchDoesNotHideThatAConsumerHasStopped() {
+        join("ann", 0);
+        read("ann", OffsetUse.Kind.FETCHED, 0, 10);
+        pass(20_000);
+        cut(1, 2);
+        pass(1_000);
+        assertThat(said(Kind.NOT_FETCHING)).contains("has not fetched for 21 s");
+    }
+
+    @Test
+    void aConsumerIsNotToldToPollIfACutMayHaveStoppedIt() {
+        join("ann", 0);
+        read("ann", OffsetUse.Kind.FETCHED, 0, 10);
+        pass(1_000);
+        cut(1, 2);
+        pass(20_000);
+        assertThat(said(Kind.NOT_FETCHING)).isEmpty();
+    }
 }
