@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.vitrine.Sweep;
 import dev.vitrine.lesson.challenge.ChallengeSettings;
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.model.fault.Fault;
 import dev.vitrine.run.player.Audience;
 import dev.vitrine.run.player.Rehearsal;
 
@@ -71,6 +72,26 @@ final class ChallengesTest {
                     }
                 });
         return tests.stream();
+    }
+
+    /// If the leader died before its answer arrived, the shop would send the payments again, and a
+    /// wrong solution would pass.
+    @Test
+    void paymentsAreAlsoLostIfTheAnswersOfTheLeaderAreSlow() throws Exception {
+        Lesson lesson = SHIPPED.read(SHIPPED.find("challenge-lost-payments").orElseThrow());
+        Future<Outcome> played =
+                REHEARSAL.play(
+                        lesson,
+                        lesson.timings(),
+                        player -> {
+                            player.run()
+                                    .cluster()
+                                    .apply(Fault.parse("delay PRODUCE 1->shop 1000"))
+                                    .join();
+                            return student(Map.of());
+                        });
+
+        check(new Attempt(Map.of(), List.of("2 of 5 payments are lost: .*")), played);
     }
 
     private static Audience student(Map<String, String> solution) {
