@@ -86,10 +86,17 @@ public final class LoginOptions {
                 usersOfFile(base.users().isEmpty() && users.isEmpty(), warn)
                         .with(base.users())
                         .with(passwords());
-        if (all.isEmpty()
-                && setup.settings()
-                        .getOrDefault(BrokerSettings.SASL_ENABLED_MECHANISMS.name(), "")
-                        .contains("PLAIN")) {
+        String mechanisms =
+                setup.settings().getOrDefault(BrokerSettings.SASL_ENABLED_MECHANISMS.name(), "");
+        if (mechanisms.contains("SCRAM")
+                && !mechanisms.contains("PLAIN")
+                && base.scram().isEmpty()) {
+            warn.accept(
+                    "a new cluster has no SCRAM users; create one with vitrine kafka configs"
+                            + " --alter --user NAME --add-config, which needs --acls if rights are"
+                            + " checked");
+        }
+        if (all.isEmpty() && mechanisms.contains("PLAIN")) {
             warn.accept(
                     "nobody can log in with PLAIN, because it has no users; add --user"
                             + " NAME=PASSWORD or --jaas FILE");

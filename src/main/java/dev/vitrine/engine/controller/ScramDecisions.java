@@ -15,9 +15,6 @@ public final class ScramDecisions {
     /// The most users with SCRAM credentials.
     public static final int USERS_MAX = 10_000;
 
-    private static final int ITERATIONS_MIN = 4_096;
-    private static final int ITERATIONS_MAX = 16_384;
-
     /// Kafka's client makes 26.
     private static final int SALT_BYTES_MAX = 1_024;
 
@@ -80,10 +77,10 @@ public final class ScramDecisions {
     }
 
     private static ScramKeys keys(Scram scram, Request.AlterScram.Password password) {
-        if (password.iterations() < ITERATIONS_MIN) {
+        if (password.iterations() < Scram.ITERATIONS_MIN) {
             throw unacceptable("Too few iterations");
         }
-        if (password.iterations() > ITERATIONS_MAX) {
+        if (password.iterations() > Scram.ITERATIONS_MAX) {
             throw unacceptable("Too many iterations");
         }
         if (password.salt().length > SALT_BYTES_MAX) {

@@ -16,6 +16,11 @@ public enum Scram {
     SHA_256(1, 256),
     SHA_512(2, 512);
 
+    /// The fewest iterations that Kafka accepts, and its default.
+    public static final int ITERATIONS_MIN = 4_096;
+
+    public static final int ITERATIONS_MAX = 16_384;
+
     private final byte code;
     private final int bits;
 
@@ -28,7 +33,7 @@ public enum Scram {
         return Stream.of(values()).filter(each -> each.code == code).findFirst();
     }
 
-    static Optional<Scram> named(String name) {
+    public static Optional<Scram> named(String name) {
         return Stream.of(values()).filter(each -> each.text().equals(name)).findFirst();
     }
 

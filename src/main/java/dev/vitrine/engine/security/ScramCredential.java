@@ -7,17 +7,15 @@ import javax.crypto.spec.PBEKeySpec;
 
 /// A credential that a new cluster starts with, as after `kafka-storage format --add-scram`.
 public record ScramCredential(String user, Scram mechanism, ScramKeys keys) {
-    /// Kafka's default.
-    private static final int ITERATIONS = 4_096;
-
-    public static ScramCredential of(String user, Scram mechanism, String password, byte[] salt) {
-        var input = new PBEKeySpec(password.toCharArray(), salt, ITERATIONS, mechanism.bits());
+    public static ScramCredential of(
+            String user, Scram mechanism, String password, byte[] salt, int iterations) {
+        var input = new PBEKeySpec(password.toCharArray(), salt, iterations, mechanism.bits());
         try {
             byte[] salted =
                     SecretKeyFactory.getInstance("PBKDF2WithHmacSHA" + mechanism.bits())
                             .generateSecret(input)
                             .getEncoded();
-            return new ScramCredential(user, mechanism, mechanism.keys(salt, salted, ITERATIONS));
+            return new ScramCredential(user, mechanism, mechanism.keys(salt, salted, iterations));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("Java has no PBKDF2 for " + mechanism.text(), e);
         }

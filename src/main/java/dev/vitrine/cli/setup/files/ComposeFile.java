@@ -44,6 +44,9 @@ public final class ComposeFile {
 
     private final List<ComposeService> brokers;
 
+    /// The services that Compose would start.
+    private final List<ComposeService> started;
+
     /// One for each broker.
     private final List<ComposeListeners> listeners;
 
@@ -55,7 +58,9 @@ public final class ComposeFile {
         this.notices = notices;
         variables = new ComposeVariables(file, notices);
         List<ComposeService> services = services(ComposeYaml.read(file, text, notices));
-        nodes = active(services.stream().filter(ComposeFile::isNode).toList());
+        Set<String> profiles = profiles(services.stream().filter(ComposeFile::isNode).toList());
+        started = services.stream().filter(each -> each.isActive(profiles)).toList();
+        nodes = started.stream().filter(ComposeFile::isNode).toList();
         brokers = nodes.stream().filter(ComposeService::isBroker).toList();
         if (brokers.isEmpty()) {
             throw new CommandException(
@@ -120,7 +125,8 @@ public final class ComposeFile {
         return services;
     }
 
-    private List<ComposeService> active(List<ComposeService> all) {
+    /// The active profiles. The nodes without one of them get a notice.
+    private Set<String> profiles(List<ComposeService> all) {
         String named = variables.resolve("${COMPOSE_PROFILES-}", notices).text();
         Set<String> profiles = new HashSet<>(List.of(named.split("[, ]+")));
         if (all.stream().noneMatch(each -> each.isBroker() && each.isActive(profiles))) {
@@ -136,7 +142,7 @@ public final class ComposeFile {
         all.stream()
                 .filter(each -> !each.isActive(profiles))
                 .forEach(each -> notices.add(Kind.INACTIVE, each.name()));
-        return all.stream().filter(each -> each.isActive(profiles)).toList();
+        return profiles;
     }
 
     private void remark(String start, Stream<String> names) {
@@ -274,7 +280,7 @@ public final class ComposeFile {
     /// The listener for logins, with the file's users and the ports of the other brokers.
     public SaslConfig completed(SaslConfig listener) {
         int first = listener.firstPort();
-        return new ComposeUsers(brokers.getFirst(), variables, notices)
+        return new ComposeUsers(brokers.getFirst(), started, variables, notices)
                 .addTo(listener)
                 .withPorts(first, nextPorts(first, each -> each.sasl().map(SaslConfig::firstPort)));
     }

@@ -8,6 +8,7 @@ import dev.vitrine.cli.setup.files.FileNotices.Kind;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -47,11 +48,18 @@ final class ComposeService {
 
     private static final Pattern OVERRIDE = Pattern.compile("--override[ =\"']++([\\w.]+)");
 
+    private static final List<String> COMMAND_FIELDS = List.of("entrypoint", "command");
+    private static final Pattern MAY_ADD_SCRAM = Pattern.compile("--add-scram|\\sformat\\s");
+
     private final String name;
     private final Map<?, ?> fields;
     private final ComposeVariables variables;
     private final FileNotices notices = new FileNotices();
     private final Map<String, Value> environment = new TreeMap<>();
+
+    /// All variables of the container. Only its command's references read them.
+    private final Map<String, String> ofContainer = new TreeMap<>();
+
     private final SortedMap<String, String> settings = new TreeMap<>();
     private final PublishedPorts published = new PublishedPorts();
 
@@ -97,7 +105,8 @@ final class ComposeService {
         notices.add(Kind.UNREAD, part + " (" + name + ")");
     }
 
-    /// Such a file often has the secrets of other services too, so only Kafka's variables are kept.
+    /// Such a file often has the secrets of other services too, so only Kafka's variables become
+    /// settings or appear in notices.
     private void readEnvFile(@Nullable Object entry) {
         String path = written(entry instanceof Map<?, ?> parts ? parts.get("path") : entry);
         if (map(entry).containsKey("format")) {
@@ -107,6 +116,7 @@ final class ComposeService {
             variables
                     .read(path, notices)
                     .forEach((variable, value) -> {
+                        ofContainer.put(variable, value);
                         if (variable.startsWith("KAFKA_") || JaasUsers.fileIn(value).isPresent()) {
                             environment.put(variable, new Value(value.strip(), true));
                         }
@@ -128,6 +138,7 @@ final class ComposeService {
             }
         }
         environment.forEach((variable, value) -> {
+            ofContainer.put(variable, value.text());
             if (!settingOf(variable).isEmpty() && !value.text().isEmpty()) {
                 // The images write it into a properties file, where a backslash joins lines. YAML
                 // may have turned the line break into a space.
@@ -177,12 +188,40 @@ final class ComposeService {
 
     /// Whether its command creates topics. A script in another file is not read.
     boolean createsTopics() {
-        String command =
-                Stream.of("entrypoint", "command")
-                        .flatMap(field -> items(fields.get(field)).stream())
-                        .map(this::written)
-                        .collect(Collectors.joining(" "));
+        String command = wholeCommand();
         return command.contains("kafka-topics") && command.contains("--create");
+    }
+
+    private String wholeCommand() {
+        return COMMAND_FIELDS.stream()
+                .flatMap(field -> items(fields.get(field)).stream())
+                .map(this::written)
+                .collect(Collectors.joining(" "));
+    }
+
+    /// The values of `--add-scram` in its command. A script in another file is not read.
+    ///
+    /// @param missing gets the variables without a value, if the command has such an option
+    List<String> scramArguments(FileNotices missing) {
+        if (!MAY_ADD_SCRAM.matcher(wholeCommand()).find()) {
+            return List.of();
+        }
+        FileNotices own = new FileNotices();
+        List<String> words = new ArrayList<>();
+        for (String field : COMMAND_FIELDS) {
+            for (Object item : items(fields.get(field))) {
+                String text = variables.resolve(ComposeYaml.text(item), own).text();
+                words.addAll(
+                        fields.get(field) instanceof List<?>
+                                ? List.of(text)
+                                : ShellWords.ofCommand(text));
+            }
+        }
+        List<String> arguments = FormatCommand.scramArguments(words, ofContainer, variables);
+        if (!arguments.isEmpty()) {
+            missing.addAll(own);
+        }
+        return arguments;
     }
 
     private String readCommand(String field) {

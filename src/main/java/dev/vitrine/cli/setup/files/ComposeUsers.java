@@ -11,6 +11,7 @@ import dev.vitrine.support.text.Message;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,13 +19,23 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// The users of a broker in a Compose file: those of the JAAS file that a volume brings into the
-/// container, and those of Bitnami's variables. The latter can also log in with SCRAM.
-record ComposeUsers(ComposeService broker, ComposeVariables variables, FileNotices notices) {
+/// container, and those of Bitnami's variables. The latter can also log in with SCRAM, like the
+/// users of `--add-scram`.
+///
+/// @param services any of them may format the storage
+record ComposeUsers(
+        ComposeService broker,
+        List<ComposeService> services,
+        ComposeVariables variables,
+        FileNotices notices) {
     private static final String USERS = "KAFKA_CLIENT_USERS";
     private static final String PASSWORDS = "KAFKA_CLIENT_PASSWORDS";
 
     /// The keys of each take some milliseconds.
     private static final int USERS_MAX = 100;
+
+    /// The most different values of `--add-scram`: one for each user and mechanism.
+    private static final int ADDED_MAX = 2 * USERS_MAX;
 
     private static final int SALT_BYTES = 24;
     private static final SecureRandom RANDOM = new SecureRandom();
@@ -41,16 +52,47 @@ record ComposeUsers(ComposeService broker, ComposeVariables variables, FileNotic
         List<ScramCredential> credentials = new ArrayList<>();
         passwords.forEach((user, password) -> {
             for (Scram mechanism : Scram.values()) {
-                byte[] salt = new byte[SALT_BYTES];
-                RANDOM.nextBytes(salt);
-                credentials.add(ScramCredential.of(user, mechanism, password, salt));
+                credentials.add(
+                        ScramCredential.of(
+                                user, mechanism, password, salt(), Scram.ITERATIONS_MIN));
             }
         });
+        for (ScramCredential added : ofCommands()) {
+            credentials.removeIf(
+                    it -> it.user().equals(added.user()) && it.mechanism() == added.mechanism());
+            credentials.add(added);
+        }
         return new SaslConfig(
                 listener.firstPort(),
                 ofJaasFile().with(passwords).with(listener.users()),
                 listener.nextPorts(),
                 credentials);
+    }
+
+    private static byte[] salt() {
+        byte[] salt = new byte[SALT_BYTES];
+        RANDOM.nextBytes(salt);
+        return salt;
+    }
+
+    /// A notice names an unreadable value by its position, because it may have a password.
+    private List<ScramCredential> ofCommands() {
+        Map<String, String> places = new LinkedHashMap<>();
+        for (ComposeService service : services) {
+            List<String> arguments = service.scramArguments(notices);
+            for (int i = 0; i < arguments.size(); i++) {
+                places.putIfAbsent(arguments.get(i), "#" + (i + 1) + " (" + service.name() + ")");
+            }
+        }
+        if (places.size() > ADDED_MAX) {
+            throw new CommandException(
+                    "--add-scram has more than " + ADDED_MAX + " values, which is Vitrine's limit");
+        }
+        List<ScramCredential> credentials = new ArrayList<>();
+        places.forEach((argument, place) ->
+                ScramArgument.read(argument, salt())
+                        .ifPresentOrElse(credentials::add, () -> notices.add(Kind.SCRAM, place)));
+        return credentials;
     }
 
     private Map<String, String> passwords() {

@@ -25,6 +25,10 @@ public final class FileNotices {
         UNREAD(english("Vitrine does not read these parts, so settings may be missing: %s.")),
         NO_VALUE(english("These variables have no value in the file or in .env: %s.")),
         OF_SHELL(english("Vitrine takes no variables from your shell. Write these into .env: %s.")),
+        SCRAM(
+                english(
+                        "Vitrine cannot read these values of --add-scram, so their users cannot log"
+                                + " in: %s.")),
         PORTS(english("The brokers do not listen at these published ports: %s.")),
         SECURED(english("Vitrine has no TLS, Kerberos or OAuth, and skips these listeners: %s.")),
         OF_IMAGE(english("Vitrine skips these variables of the image: %s.")),
