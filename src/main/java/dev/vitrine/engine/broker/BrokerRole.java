@@ -45,6 +45,7 @@ import dev.vitrine.engine.group.GroupCoordinator;
 import dev.vitrine.engine.log.LogConfig;
 import dev.vitrine.engine.quorum.Quorum;
 import dev.vitrine.engine.replica.Assignment;
+import dev.vitrine.engine.replica.BelowMinIsr;
 import dev.vitrine.engine.replica.IsrPort;
 import dev.vitrine.engine.replica.Partition;
 import dev.vitrine.engine.replica.Replicas;
@@ -145,7 +146,8 @@ final class BrokerRole implements IsrPort {
         creation = new TopicCreation(metadata, config.brokers(), forwarding, env.clock(), events);
         share = new ShareRole(metadata, env, replicas, rpc, creation, events);
         CoordinatorPartitions offsets =
-                new CoordinatorPartitions(MetadataView.OFFSETS_TOPIC, env, replicas);
+                new CoordinatorPartitions(
+                        MetadataView.OFFSETS_TOPIC, BelowMinIsr.APPEND, env, replicas);
         groups =
                 new GroupCoordinator(
                         GroupConfig.of(nodeId, config.settings(), metadata::groupSettings),
@@ -167,7 +169,8 @@ final class BrokerRole implements IsrPort {
         markerAppends = new MarkerAppends(metadata, replicas, env.clock(), this::onMarker);
         markers = new MarkerSender(nodeId, env, rpc, image, markerAppends);
         CoordinatorPartitions states =
-                new CoordinatorPartitions(MetadataView.TRANSACTIONS_TOPIC, env, replicas);
+                new CoordinatorPartitions(
+                        MetadataView.TRANSACTIONS_TOPIC, BelowMinIsr.REFUSE, env, replicas);
         transactions =
                 new TransactionCoordinator(
                         TransactionConfig.of(config.settings(), config.firstProducerEpoch()),

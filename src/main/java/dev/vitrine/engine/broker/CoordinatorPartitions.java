@@ -6,6 +6,7 @@ import dev.vitrine.engine.coordinator.TransactionalProducer;
 import dev.vitrine.engine.env.Environment;
 import dev.vitrine.engine.env.Invariant;
 import dev.vitrine.engine.log.StepBudget;
+import dev.vitrine.engine.replica.BelowMinIsr;
 import dev.vitrine.engine.replica.Partition;
 import dev.vitrine.engine.replica.Replicas;
 
@@ -40,6 +41,7 @@ final class CoordinatorPartitions {
     private static final int LOAD_BYTES = 1 << 20;
 
     private final String topic;
+    private final BelowMinIsr belowMinIsr;
     private final Environment env;
     private final Replicas replicas;
     private final ArrayDeque<Runnable> outcomes = new ArrayDeque<>();
@@ -59,8 +61,10 @@ final class CoordinatorPartitions {
 
     private @Nullable Coordinator coordinator;
 
-    CoordinatorPartitions(String topic, Environment env, Replicas replicas) {
+    CoordinatorPartitions(
+            String topic, BelowMinIsr belowMinIsr, Environment env, Replicas replicas) {
         this.topic = topic;
+        this.belowMinIsr = belowMinIsr;
         this.env = env;
         this.replicas = replicas;
     }
@@ -120,8 +124,8 @@ final class CoordinatorPartitions {
         coordinator().onResigned(index, epoch);
     }
 
-    /// Appends records as one batch, like a produce request with acks=all. Calls `done` later, for
-    /// each partition in the order of the appends.
+    /// Appends records as one batch. Calls `done` when they are committed or have failed, but never
+    /// at once. Committed batches of a partition are reported in the order of the appends.
     ///
     /// @param producer of the transaction that they belong to, null for none
     void append(
@@ -144,6 +148,7 @@ final class CoordinatorPartitions {
                         ? MemoryRecords.withRecords(Compression.NONE, stored)
                         : MemoryRecords.withTransactionalRecords(
                                 Compression.NONE, producer.id(), producer.epoch(), 0, stored),
+                belowMinIsr,
                 leaderEpochs.getOrDefault(index, -1),
                 COMMIT_TIMEOUT_MS,
                 result -> outcomes.add(() -> done.accept(outcome(result.error()))));

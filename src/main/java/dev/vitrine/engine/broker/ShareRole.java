@@ -12,6 +12,7 @@ import dev.vitrine.engine.env.Environment;
 import dev.vitrine.engine.env.Node;
 import dev.vitrine.engine.event.Event;
 import dev.vitrine.engine.group.ShareGroups;
+import dev.vitrine.engine.replica.BelowMinIsr;
 import dev.vitrine.engine.replica.Partition;
 import dev.vitrine.engine.replica.Replicas;
 import dev.vitrine.engine.share.ShareConfig;
@@ -49,7 +50,9 @@ final class ShareRole implements StateLog {
         this.metadata = metadata;
         this.replicas = replicas;
         endOffsets = new EndOffsetLookup(metadata, replicas, rpc);
-        stateTopic = new CoordinatorPartitions(MetadataView.SHARE_STATE_TOPIC, env, replicas);
+        stateTopic =
+                new CoordinatorPartitions(
+                        MetadataView.SHARE_STATE_TOPIC, BelowMinIsr.APPEND, env, replicas);
         coordinator =
                 new ShareCoordinator(
                         metadata.nodeId(),

@@ -5,6 +5,7 @@ import dev.vitrine.engine.env.Clock;
 import org.apache.kafka.common.protocol.Errors;
 
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /// The deadlines of requests whose write must be committed first (`offsets.commit.timeout.ms`).
 ///
@@ -61,6 +62,51 @@ final class AnswerDeadlines {
                 answer.accept(error);
             }
         };
+    }
+
+    /// Holds the answer to a request that may have written nothing, until the open writes of its
+    /// partition have ended ([dev.vitrine.engine.coordinator.OpenWrites]).
+    ///
+    /// @param answer called once: with NONE, with NOT_COORDINATOR if this broker has lost the
+    ///   partition, or with COORDINATOR_NOT_AVAILABLE at the deadline
+    void afterWrites(Shard shard, String group, Consumer<Errors> answer) {
+        if (shard.writes.isEmpty()) {
+            answer.accept(Errors.NONE);
+        } else {
+            new HeldAnswer(shard, group, answer).hold();
+        }
+    }
+
+    /// The same for a result that is ready.
+    <T> void afterWrites(
+            Shard shard, String group, T result, Function<Errors, T> rejected, Consumer<T> reply) {
+        afterWrites(
+                shard,
+                group,
+                error -> reply.accept(error == Errors.NONE ? result : rejected.apply(error)));
+    }
+
+    private final class HeldAnswer {
+        private final Shard shard;
+        private final Consumer<Errors> inTime;
+        private long number;
+
+        HeldAnswer(Shard shard, String group, Consumer<Errors> answer) {
+            this.shard = shard;
+            inTime =
+                    withTimeout(
+                            group,
+                            error -> {
+                                shard.writes.cancel(number);
+                                answer.accept(error);
+                            });
+        }
+
+        void hold() {
+            number =
+                    shard.writes.await(() ->
+                            inTime.accept(shard.isClosed() ? Errors.NOT_COORDINATOR : Errors.NONE));
+        }
     }
 
     /// @param onTimeout sends the answer if there is none before the deadline

@@ -11,7 +11,6 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.utils.Bytes;
 import org.jspecify.annotations.Nullable;
 
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -80,12 +79,6 @@ final class ClassicGroup implements Group {
     /// Whether the group's tombstone is being written to the log. The group then answers like a
     /// dead one.
     boolean deleting;
-
-    /// Writes of generations without members that are not committed yet.
-    int emptyStoresInFlight;
-
-    /// Answers to members that left. They wait until the empty generation is stored.
-    private final List<Runnable> afterEmptyStored = new ArrayList<>();
 
     ClassicGroup(String groupId, Shard shard, long dateMs) {
         this.groupId = groupId;
@@ -473,25 +466,6 @@ final class ClassicGroup implements Group {
 
     void clearPendingSync() {
         pendingSync.clear();
-    }
-
-    /// Runs `then` when the generation without members is stored, or at once when no such write is
-    /// in flight.
-    void afterEmptyStored(Runnable then) {
-        if (emptyStoresInFlight == 0) {
-            then.run();
-        } else {
-            afterEmptyStored.add(then);
-        }
-    }
-
-    void emptyStored() {
-        emptyStoresInFlight--;
-        if (emptyStoresInFlight == 0) {
-            List<Runnable> waiting = List.copyOf(afterEmptyStored);
-            afterEmptyStored.clear();
-            waiting.forEach(Runnable::run);
-        }
     }
 
     /// The topics of all members; null when they are not consumers, or when a subscription cannot

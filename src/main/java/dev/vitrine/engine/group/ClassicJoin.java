@@ -51,7 +51,42 @@ final class ClassicJoin {
         this.events = events;
     }
 
+    /// The answer does not wait for the partition's open writes. But if they miss their deadline
+    /// while the member waits for its generation, the member gets that error.
     void join(Shard shard, JoinGroup request, Consumer<JoinGroupResult> reply) {
+        FirstAnswer first = new FirstAnswer(reply);
+        joinNow(shard, request, first);
+        if (!first.isSent) {
+            deadlines.afterWrites(
+                    shard,
+                    request.groupId(),
+                    error -> {
+                        if (error != Errors.NONE) {
+                            reject(first, error, request.memberId());
+                        }
+                    });
+        }
+    }
+
+    /// Sends only the first answer that it gets.
+    private static final class FirstAnswer implements Consumer<JoinGroupResult> {
+        private final Consumer<JoinGroupResult> reply;
+        private boolean isSent;
+
+        FirstAnswer(Consumer<JoinGroupResult> reply) {
+            this.reply = reply;
+        }
+
+        @Override
+        public void accept(JoinGroupResult result) {
+            if (!isSent) {
+                isSent = true;
+                reply.accept(result);
+            }
+        }
+    }
+
+    private void joinNow(Shard shard, JoinGroup request, Consumer<JoinGroupResult> reply) {
         ClassicGroup group = shard.classic(request.groupId());
         boolean hasId = !request.memberId().isEmpty();
         if (shard.isShareGroup(request.groupId())) {
@@ -259,14 +294,6 @@ final class ClassicJoin {
             JoinGroup request,
             Consumer<JoinGroupResult> reply) {
         member.awaitReplacement(reply);
-        deadlines.register(
-                group.groupId(),
-                () -> {
-                    if (isStillReplaced(group, member)) {
-                        member.answerJoin(
-                                JoinGroupResult.rejected(Errors.COORDINATOR_NOT_AVAILABLE, ""));
-                    }
-                });
         group.shard()
                 .append(
                         group.groupId(),

@@ -209,7 +209,7 @@ final class ClassicMembersOfConsumerGroup {
         groups.decisions.submit(
                 shard,
                 request.groupId(),
-                () -> sync(shard, request),
+                () -> awaitingWrites(sync(shard, request)),
                 answer -> answer.ifPresentOrElse(reply, asClassic),
                 (error, _) -> reply.accept(SyncGroupResult.rejected(error)));
     }
@@ -258,6 +258,11 @@ final class ClassicMembersOfConsumerGroup {
                 });
     }
 
+    /// Without an answer, the request goes to the classic group at once.
+    private static <T> Decision<Optional<T>> awaitingWrites(Decision<Optional<T>> decision) {
+        return decision.answer().isPresent() ? decision.awaitingWrites() : decision;
+    }
+
     private static boolean differs(@Nullable String theirs, String ours) {
         return theirs != null && !theirs.equals(ours);
     }
@@ -269,7 +274,7 @@ final class ClassicMembersOfConsumerGroup {
         groups.decisions.submit(
                 shard,
                 request.groupId(),
-                () -> heartbeat(shard, request),
+                () -> awaitingWrites(heartbeat(shard, request)),
                 answer -> answer.ifPresentOrElse(reply, asClassic),
                 (error, _) -> reply.accept(error));
     }
@@ -328,7 +333,7 @@ final class ClassicMembersOfConsumerGroup {
         groups.decisions.submit(
                 shard,
                 request.groupId(),
-                () -> leave(shard, request),
+                () -> awaitingWrites(leave(shard, request)),
                 answer -> answer.ifPresentOrElse(reply, asClassic),
                 (error, _) -> reply.accept(LeaveGroupResult.rejected(error)));
     }

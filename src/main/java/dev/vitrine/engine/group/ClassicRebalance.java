@@ -163,12 +163,11 @@ final class ClassicRebalance {
     /// ones. If the write fails, the next coordinator loads the previous generation, and its
     /// members time out there.
     private void storeEmpty(ClassicGroup group) {
-        group.emptyStoresInFlight++;
         group.shard()
                 .append(
                         group.groupId(),
                         List.of(group.stored(Collections.emptySortedMap())),
-                        _ -> group.emptyStored());
+                        _ -> {});
     }
 
     // ---- assigning ------------------------------------------------------------------------------

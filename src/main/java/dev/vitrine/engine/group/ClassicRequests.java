@@ -87,7 +87,17 @@ final class ClassicRequests {
 
     // ---- heartbeat ------------------------------------------------------------------------------
 
-    Errors heartbeat(Shard shard, Heartbeat request) {
+    /// The answer to a valid heartbeat waits for the partition's open writes.
+    void heartbeat(Shard shard, Heartbeat request, Consumer<Errors> reply) {
+        Errors result = heartbeatNow(shard, request);
+        if (result == Errors.NONE || result == Errors.REBALANCE_IN_PROGRESS) {
+            deadlines.afterWrites(shard, request.groupId(), result, error -> error, reply);
+        } else {
+            reply.accept(result);
+        }
+    }
+
+    private Errors heartbeatNow(Shard shard, Heartbeat request) {
         ClassicGroup group = shard.classic(request.groupId());
         if (group == null) {
             return Errors.UNKNOWN_MEMBER_ID;
@@ -111,8 +121,8 @@ final class ClassicRequests {
 
     // ---- leave ----------------------------------------------------------------------------------
 
-    /// Each member in the request gets its own result. When the group is empty afterwards, the
-    /// answer waits until the empty generation is stored.
+    /// Each member in the request gets its own result. The answer waits for the partition's open
+    /// writes. When the group is empty afterwards, its empty generation is one of them.
     void leave(Shard shard, LeaveGroup request, Consumer<LeaveGroupResult> reply) {
         ClassicGroup group = shard.classic(request.groupId());
         if (group != null && group.isDeadOrDeleting()) {
@@ -141,15 +151,7 @@ final class ClassicRequests {
             }
         }
         events.changed(group);
-        Consumer<Errors> replyInTime =
-                deadlines.withTimeout(
-                        request.groupId(),
-                        error ->
-                                reply.accept(
-                                        error == Errors.NONE
-                                                ? result
-                                                : LeaveGroupResult.rejected(error)));
-        group.afterEmptyStored(() -> replyInTime.accept(Errors.NONE));
+        deadlines.afterWrites(shard, request.groupId(), result, LeaveGroupResult::rejected, reply);
     }
 
     private Errors removeMember(ClassicGroup group, LeaveGroup.Member leaving) {

@@ -83,14 +83,27 @@ final class ConsumerGroups {
             Shard shard,
             ConsumerGroupHeartbeat request,
             Consumer<ConsumerGroupHeartbeat.Result> reply) {
+        onHeartbeatArrived(shard, request.groupId(), request.memberId());
         decisions.submit(
                 shard,
                 request.groupId(),
-                () -> request.leaves() ? leave(shard, request) : joinOrUpdate(shard, request),
+                () ->
+                        (request.leaves() ? leave(shard, request) : joinOrUpdate(shard, request))
+                                .awaitingWrites(),
                 reply,
                 (error, message) ->
                         reply.accept(ConsumerGroupHeartbeat.Result.rejected(error, message)));
         refreshRegexesIfDue(shard, request.groupId(), request.mayDescribe());
+    }
+
+    /// A heartbeat can wait behind an uncommitted decision for longer than a session lasts. It
+    /// still shows that the member is alive.
+    void onHeartbeatArrived(Shard shard, String groupId, String memberId) {
+        Membership group = shard.membership(groupId);
+        ConsumerMember member = group == null ? null : group.member(memberId);
+        if (member != null && shard.queue.isBusy(groupId)) {
+            timers.restartSession(shard, groupId, member);
+        }
     }
 
     private Decision<ConsumerGroupHeartbeat.Result> joinOrUpdate(

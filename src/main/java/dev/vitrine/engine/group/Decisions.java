@@ -15,6 +15,7 @@ import java.util.function.Supplier;
 ///
 /// A decision depends only on committed state. Its records are appended as one batch. When the
 /// batch is committed, the records are replayed, the answer is sent, and the next decision runs.
+/// After a decision without records, the next one runs at once, even if the answer waits.
 final class Decisions {
     private final GroupConfig config;
     private final Clock clock;
@@ -92,7 +93,11 @@ final class Decisions {
         }
         if (decided.records().isEmpty()) {
             decided.then().run();
-            reply.accept(decided.answer());
+            if (decided.awaitsWrites()) {
+                replyAfterWrites(shard, groupId, () -> reply.accept(decided.answer()), onRejected);
+            } else {
+                reply.accept(decided.answer());
+            }
             shard.queue.finish(groupId);
             return;
         }
@@ -110,6 +115,20 @@ final class Decisions {
                         onRejected.accept(error, null);
                     }
                     shard.queue.finish(groupId);
+                });
+    }
+
+    private void replyAfterWrites(
+            Shard shard, String groupId, Runnable reply, RejectionHandler onRejected) {
+        deadlines.afterWrites(
+                shard,
+                groupId,
+                error -> {
+                    if (error == Errors.NONE) {
+                        reply.run();
+                    } else {
+                        onRejected.accept(error, null);
+                    }
                 });
     }
 

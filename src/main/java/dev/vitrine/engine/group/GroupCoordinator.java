@@ -347,8 +347,9 @@ public final class GroupCoordinator implements Coordinator {
     }
 
     private void heartbeat(Shard shard, Heartbeat request, Consumer<Errors> reply) {
-        Runnable asClassic = () -> reply.accept(requests.heartbeat(shard, request));
+        Runnable asClassic = () -> requests.heartbeat(shard, request, reply);
         if (usesConsumerProtocol(shard, request.groupId())) {
+            consumers.onHeartbeatArrived(shard, request.groupId(), request.memberId());
             classicMembers.heartbeat(shard, request, reply, asClassic);
         } else {
             asClassic.run();
@@ -430,7 +431,7 @@ public final class GroupCoordinator implements Coordinator {
     }
 
     /// Answers with one result per group, in the order of the request. If only stable offsets are
-    /// wanted, the answer waits until the open commits of all these groups have ended.
+    /// wanted, the answer waits for the open writes of all these groups' partitions.
     public void offsetFetch(OffsetFetch request, Consumer<List<OffsetFetchResult>> reply) {
         TreeMap<Integer, OffsetFetchResult> results = new TreeMap<>();
         int groups = request.groups().size();

@@ -5,14 +5,12 @@ import dev.vitrine.engine.group.record.GroupRecord.OffsetCommitted;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /// A group's committed offsets, and its writes that are not committed yet.
 final class GroupOffsets {
@@ -23,42 +21,20 @@ final class GroupOffsets {
     /// tombstones for these too, because they come first in the log.
     private final NavigableMap<String, NavigableMap<Integer, Integer>> inFlight = new TreeMap<>();
 
-    /// The numbers of the uncommitted batches.
-    private final TreeSet<Long> openWrites = new TreeSet<>();
+    /// The number of uncommitted batches.
+    private int writesInFlight;
 
-    private long lastWrite;
-
-    /// Requests that wait for batches, oldest first. Each connection has at most one.
-    private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
-
-    /// @param write the newest batch in flight when the request came
-    private record Waiting(long write, Runnable then) {}
-
-    /// @return the number of the new batch
-    long beginWrite() {
-        openWrites.add(++lastWrite);
-        return lastWrite;
+    void beginWrite() {
+        writesInFlight++;
     }
 
-    /// The batch was committed or has failed.
-    void endWrite(long write) {
-        openWrites.remove(write);
+    /// A batch was committed or has failed.
+    void endWrite() {
+        writesInFlight--;
     }
 
     int writesInFlight() {
-        return openWrites.size();
-    }
-
-    /// Runs `then` when all batches that are in flight now have ended. [#runWaiting] does that.
-    void awaitWrites(Runnable then) {
-        waiting.add(new Waiting(lastWrite, then));
-    }
-
-    void runWaiting() {
-        while (!waiting.isEmpty()
-                && (openWrites.isEmpty() || openWrites.first() > waiting.getFirst().write())) {
-            waiting.remove().then().run();
-        }
+        return writesInFlight;
     }
 
     @Nullable CommittedOffset of(String topic, int partition) {
@@ -78,7 +54,7 @@ final class GroupOffsets {
 
     /// Whether this object holds nothing and can be dropped.
     boolean isUnused() {
-        return committed.isEmpty() && inFlight.isEmpty() && openWrites.isEmpty();
+        return committed.isEmpty() && inFlight.isEmpty() && writesInFlight == 0;
     }
 
     void put(OffsetCommitted r) {

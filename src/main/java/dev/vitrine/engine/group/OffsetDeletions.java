@@ -71,10 +71,16 @@ final class OffsetDeletions {
             topics.add(new OffsetDeleteResult.Topic(topic.name(), partitions));
         }
         OffsetDeleteResult result = new OffsetDeleteResult(Errors.NONE, topics);
+        List<GroupRecord> tombstones = shard.tombstones(request.groupId(), chosen::contains);
+        if (tombstones.isEmpty()) {
+            deadlines.afterWrites(
+                    shard, request.groupId(), result, OffsetDeleteResult::rejected, reply);
+            return;
+        }
         forget(
                 shard,
                 request.groupId(),
-                shard.tombstones(request.groupId(), chosen::contains),
+                tombstones,
                 BY_REQUEST,
                 error ->
                         reply.accept(
@@ -117,11 +123,11 @@ final class OffsetDeletions {
     private void deleteClassicGroup(Shard shard, String groupId, Consumer<Errors> done) {
         ClassicGroup group = shard.classic(groupId);
         if (group == null || group.isDeadOrDeleting()) {
-            done.accept(Errors.GROUP_ID_NOT_FOUND);
+            deadlines.afterWrites(shard, groupId, Errors.GROUP_ID_NOT_FOUND, error -> error, done);
             return;
         }
         if (!group.isEmpty()) {
-            done.accept(Errors.NON_EMPTY_GROUP);
+            deadlines.afterWrites(shard, groupId, Errors.NON_EMPTY_GROUP, error -> error, done);
             return;
         }
         end(shard, group, shard.tombstones(groupId, _ -> true), BY_REQUEST, done);

@@ -64,7 +64,12 @@ final class OffsetRequests {
         List<GroupRecord> records = new ArrayList<>();
         List<OffsetCommitResult.Topic> results = decide(request, records);
         if (records.isEmpty()) {
-            reply.accept(new OffsetCommitResult(results));
+            deadlines.afterWrites(
+                    shard,
+                    request.groupId(),
+                    new OffsetCommitResult(results),
+                    error -> OffsetCommitResult.rejected(request, error),
+                    reply);
             return;
         }
         Consumer<Errors> replyInTime =
@@ -228,7 +233,7 @@ final class OffsetRequests {
 
     // ---- fetch ----------------------------------------------------------------------------------
 
-    /// A request for stable offsets waits until the open commits have ended. If that takes longer
+    /// A request for stable offsets waits for the partition's open writes. If that takes longer
     /// than `offsets.commit.timeout.ms`, the answer is NOT_COORDINATOR, because the group may have
     /// a new coordinator by then.
     void fetch(
@@ -237,26 +242,21 @@ final class OffsetRequests {
             boolean requireStable,
             Consumer<OffsetFetchResult> reply) {
         OffsetFetchResult now = fetchNow(shard, request, requireStable);
-        GroupOffsets offsets = shard.offsets(request.groupId());
-        if (!requireStable
-                || now.error() != Errors.NONE
-                || offsets == null
-                || offsets.writesInFlight() == 0) {
+        if (!requireStable || now.error() != Errors.NONE || shard.writes.isEmpty()) {
             reply.accept(now);
             return;
         }
-        OffsetFetchResult notCoordinator =
-                new OffsetFetchResult(request.groupId(), Errors.NOT_COORDINATOR, List.of());
-        AnswerDeadlines.PendingAnswer pendingAnswer =
-                deadlines.register(request.groupId(), () -> reply.accept(notCoordinator));
-        offsets.awaitWrites(() -> {
-            if (pendingAnswer.complete()) {
-                reply.accept(
-                        shard.state() == Shard.State.CLOSED
-                                ? notCoordinator
-                                : fetchNow(shard, request, true));
-            }
-        });
+        deadlines.afterWrites(
+                shard,
+                request.groupId(),
+                error ->
+                        reply.accept(
+                                error == Errors.NONE
+                                        ? fetchNow(shard, request, true)
+                                        : new OffsetFetchResult(
+                                                request.groupId(),
+                                                Errors.NOT_COORDINATOR,
+                                                List.of())));
     }
 
     /// A partition without a committed offset is not an error. Only groups of the consumer protocol

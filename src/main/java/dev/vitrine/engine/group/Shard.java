@@ -2,6 +2,7 @@ package dev.vitrine.engine.group;
 
 import dev.vitrine.engine.coordinator.Coordinator;
 import dev.vitrine.engine.coordinator.CoordinatorShard;
+import dev.vitrine.engine.coordinator.OpenWrites;
 import dev.vitrine.engine.coordinator.PerKeyQueue;
 import dev.vitrine.engine.coordinator.TransactionalProducer;
 import dev.vitrine.engine.event.TopicPartition;
@@ -33,6 +34,8 @@ final class Shard extends CoordinatorShard {
 
     /// The decisions about groups of the consumer protocol.
     final PerKeyQueue queue = new PerKeyQueue();
+
+    final OpenWrites writes = new OpenWrites();
 
     /// By group id. Offsets can exist before or after their group's record. A group with offsets
     /// but no record is an empty classic group.
@@ -150,19 +153,21 @@ final class Shard extends CoordinatorShard {
             List<GroupRecord> records,
             Consumer<Errors> done) {
         GroupOffsets groupOffsets = offsetsOrNew(groupId);
-        long write = groupOffsets.beginWrite();
+        long write = writes.begin();
+        groupOffsets.beginWrite();
         records.forEach(r -> countInFlight(groupOffsets, r, true));
+        Consumer<Errors> ended =
+                error -> {
+                    groupOffsets.endWrite();
+                    records.forEach(r -> countInFlight(groupOffsets, r, false));
+                    done.accept(isClosed() ? Errors.NOT_COORDINATOR : Coordinator.errorFor(error));
+                    dropOffsetsIfUnused(groupId);
+                };
         log.append(
                 partition(),
                 producer,
                 records,
-                error -> {
-                    groupOffsets.endWrite(write);
-                    records.forEach(r -> countInFlight(groupOffsets, r, false));
-                    done.accept(isClosed() ? Errors.NOT_COORDINATOR : Coordinator.errorFor(error));
-                    groupOffsets.runWaiting();
-                    dropOffsetsIfUnused(groupId);
-                });
+                error -> writes.end(write, () -> ended.accept(error)));
     }
 
     private static void countInFlight(

@@ -73,13 +73,15 @@ public final class ShareGroups {
         shards.with(
                 groupId,
                 shard -> {
+                    consumers.onHeartbeatArrived(shard, groupId, request.memberId());
                     consumers.decisions.submit(
                             shard,
                             groupId,
                             () ->
-                                    request.leaves()
-                                            ? leave(shard, request)
-                                            : joinOrUpdate(shard, request),
+                                    (request.leaves()
+                                                    ? leave(shard, request)
+                                                    : joinOrUpdate(shard, request))
+                                            .awaitingWrites(),
                             reply,
                             reject);
                     states.initializeSubscribed(shard, groupId);

@@ -81,10 +81,11 @@ final class LeaderState {
     void append(
             MemoryRecords records,
             AppendOrigin origin,
+            BelowMinIsr belowMinIsr,
             short acks,
             long timeoutMs,
             Consumer<ProduceResult> done) {
-        if (acks == -1 && !isEnoughInSync()) {
+        if (acks == -1 && belowMinIsr == BelowMinIsr.REFUSE && !isEnoughInSync()) {
             done.accept(ProduceResult.rejected(Errors.NOT_ENOUGH_REPLICAS, log.logStartOffset()));
             return;
         }

@@ -156,18 +156,39 @@ public final class Partition {
             short acks,
             long timeoutMs,
             Consumer<ProduceResult> done) {
-        append(records, AppendOrigin.CLIENT, leaderEpoch, acks, timeoutMs, done);
+        append(
+                records,
+                AppendOrigin.CLIENT,
+                BelowMinIsr.REFUSE,
+                leaderEpoch,
+                acks,
+                timeoutMs,
+                done);
     }
 
     /// The same with acks=all for a coordinator, which may write the markers of transactions.
+    ///
+    /// @param belowMinIsr whether the second case applies
     public void appendAsCoordinator(
-            MemoryRecords records, int leaderEpoch, long timeoutMs, Consumer<ProduceResult> done) {
-        append(records, AppendOrigin.COORDINATOR, leaderEpoch, (short) -1, timeoutMs, done);
+            MemoryRecords records,
+            BelowMinIsr belowMinIsr,
+            int leaderEpoch,
+            long timeoutMs,
+            Consumer<ProduceResult> done) {
+        append(
+                records,
+                AppendOrigin.COORDINATOR,
+                belowMinIsr,
+                leaderEpoch,
+                (short) -1,
+                timeoutMs,
+                done);
     }
 
     private void append(
             MemoryRecords records,
             AppendOrigin origin,
+            BelowMinIsr belowMinIsr,
             int leaderEpoch,
             short acks,
             long timeoutMs,
@@ -176,7 +197,7 @@ public final class Partition {
             done.accept(ProduceResult.rejected(Errors.NOT_LEADER_OR_FOLLOWER));
             return;
         }
-        leader.append(records, origin, acks, timeoutMs, done);
+        leader.append(records, origin, belowMinIsr, acks, timeoutMs, done);
     }
 
     // ---- fetch ----------------------------------------------------------------------------------

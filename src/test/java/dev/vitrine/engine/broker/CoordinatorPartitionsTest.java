@@ -21,6 +21,7 @@ import dev.vitrine.engine.log.LogConfig;
 import dev.vitrine.engine.log.MemoryStorage;
 import dev.vitrine.engine.log.StepBudget;
 import dev.vitrine.engine.replica.Assignment;
+import dev.vitrine.engine.replica.BelowMinIsr;
 import dev.vitrine.engine.replica.IsrPort;
 import dev.vitrine.engine.replica.Partition;
 import dev.vitrine.engine.replica.ReadLimit;
@@ -70,7 +71,8 @@ final class CoordinatorPartitionsTest {
                     topic -> minInSyncReplicas,
                     new Alone());
     private final CoordinatorPartitions offsets =
-            new CoordinatorPartitions(MetadataView.OFFSETS_TOPIC, env, replicas);
+            new CoordinatorPartitions(
+                    MetadataView.OFFSETS_TOPIC, BelowMinIsr.APPEND, env, replicas);
     private final GroupCoordinator groups =
             new GroupCoordinator(
                     GroupConfig.of(1, settings),
@@ -124,20 +126,25 @@ final class CoordinatorPartitionsTest {
         elect(4, 1, 2);
         assertThat(fetched("first")).isEqualTo("COORDINATOR_LOAD_IN_PROGRESS");
 
+        followerCatchesUp();
+        assertThat(fetched("first")).isEqualTo("NONE 4");
+    }
+
+    private void followerCatchesUp() {
         long end = partition().log().logEndOffset();
         partition()
                 .read(
                         new ReadResult.Ask(
                                 2, 1, end, 0, -1, -1, 1_000, true, true, true, ReadLimit.LOG_END));
         offsets.onTime();
-        assertThat(fetched("first")).isEqualTo("NONE 4");
     }
 
     /// The first one has to wait, the others have not.
     @Test
     void eachPartitionIsLoadedForItsOwnEpoch() {
         String topic = MetadataView.TRANSACTIONS_TOPIC;
-        CoordinatorPartitions states = new CoordinatorPartitions(topic, env, replicas);
+        CoordinatorPartitions states =
+                new CoordinatorPartitions(topic, BelowMinIsr.REFUSE, env, replicas);
         LoadedEpochs loaded = new LoadedEpochs();
         states.coordinate(loaded);
         states.onAssigned(apply(topic, 0, 1, 1, 2));
@@ -202,6 +209,7 @@ final class CoordinatorPartitionsTest {
                 .appendAsCoordinator(
                         MemoryRecords.withEndTransactionMarker(
                                 nowMs, 7, (short) 0, new EndTransactionMarker(how, 0)),
+                        BelowMinIsr.REFUSE,
                         -1,
                         1_000,
                         result -> {
@@ -262,8 +270,37 @@ final class CoordinatorPartitionsTest {
         return Objects.requireNonNull(replicas.find(MetadataView.OFFSETS_TOPIC, 0));
     }
 
-    /// A silent member cannot be taken out while too few replicas are in sync: it has another
-    /// session's time, and that is when the broker wants to be woken.
+    @Test
+    void commitBelowMinIsrTimesOutAndCountsWhenTheReplicaIsBack() {
+        minInSyncReplicas = 2;
+        List<Errors> outcome = commitOutcome("first", 9);
+        assertThat(outcome).isEmpty();
+        nowMs += 5_000;
+        offsets.onTime();
+        assertThat(outcome).containsExactly(Errors.COORDINATOR_NOT_AVAILABLE);
+        assertThat(fetched("first")).isEqualTo("NONE 3");
+
+        elect(1, 1, 2);
+        followerCatchesUp();
+        assertThat(fetched("first")).isEqualTo("NONE 9");
+    }
+
+    @Test
+    void transactionLogRefusesWritesBelowMinIsr() {
+        String topic = MetadataView.TRANSACTIONS_TOPIC;
+        CoordinatorPartitions states =
+                new CoordinatorPartitions(topic, BelowMinIsr.REFUSE, env, replicas);
+        states.coordinate(new LoadedEpochs());
+        states.onAssigned(apply(topic, 0, 1, 1));
+        minInSyncReplicas = 2;
+        List<Errors> outcome = new ArrayList<>();
+        states.append(0, null, List.of(stored("first", 1, "")), outcome::add);
+        states.onTime();
+        assertThat(outcome).containsExactly(Errors.NOT_ENOUGH_REPLICAS);
+    }
+
+    /// A silent member cannot be removed while too few replicas are in sync. When that write has
+    /// missed its deadline, the member gets another session, and the broker must wake at its end.
     @Test
     void aDeadlineThatFollowsFromAnotherIsNotForgotten() {
         groups.consumerGroupHeartbeat(
@@ -286,6 +323,8 @@ final class CoordinatorPartitionsTest {
         assertThat(offsets.onTime()).isEqualTo(nowMs + 1_000);
         minInSyncReplicas = 2;
         nowMs += 1_000;
+        assertThat(offsets.onTime()).isEqualTo(nowMs + 5_000);
+        nowMs += 5_000;
         assertThat(offsets.onTime()).isEqualTo(nowMs + 1_000);
     }
 

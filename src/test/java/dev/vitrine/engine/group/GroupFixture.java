@@ -482,9 +482,13 @@ final class GroupFixture {
         }
 
         Errors heartbeat() {
+            return sendHeartbeat().get();
+        }
+
+        Reply<Errors> sendHeartbeat() {
             Reply<Errors> reply = new Reply<>();
             coordinator.heartbeat(new Heartbeat(group, generation, id, instanceId), reply);
-            return reply.get();
+            return reply;
         }
 
         Errors commit(long offset) {

@@ -165,6 +165,9 @@ final class RandomClassicGroupTest {
         private Step step = Step.JOIN;
         private long beatAtMs;
 
+        /// The answer to its open heartbeat; null without one.
+        private GroupFixture.Reply<Errors> beat;
+
         private enum Step {
             JOIN,
             JOINING,
@@ -199,9 +202,13 @@ final class RandomClassicGroupTest {
                     }
                 }
                 case STABLE -> {
-                    if (fixture.nowMs >= beatAtMs) {
+                    if (beat == null && fixture.nowMs >= beatAtMs) {
                         beatAtMs = fixture.nowMs + 3_000;
-                        onError(member.heartbeat());
+                        beat = member.sendHeartbeat();
+                    }
+                    if (beat != null && beat.isDone()) {
+                        onError(beat.get());
+                        beat = null;
                     }
                     if (isStable() && random.nextInt(3) == 0) {
                         commit();

@@ -8,7 +8,8 @@ import java.util.function.Consumer;
 
 /// The partitions of `__share_group_state` that this broker leads.
 public interface StateLog {
-    /// Appends a record like a produce request with acks=all, and calls `done` later.
+    /// Appends a record, even if fewer than `min.insync.replicas` replicas are in sync. Calls
+    /// `done` later, when the record is committed or has failed.
     void append(int partition, StoredRecord record, Consumer<Errors> done);
 
     long highWatermark(int partition);

@@ -1,6 +1,7 @@
 package dev.vitrine.engine.share.state;
 
 import dev.vitrine.engine.coordinator.CoordinatorShard;
+import dev.vitrine.engine.coordinator.OpenWrites;
 import dev.vitrine.engine.coordinator.PerKeyQueue;
 
 import org.apache.kafka.common.protocol.Errors;
@@ -23,6 +24,8 @@ final class StateShard extends CoordinatorShard {
 
     /// One request at a time for each share partition.
     final PerKeyQueue queue = new PerKeyQueue();
+
+    final OpenWrites writes = new OpenWrites();
 
     private final TreeMap<SharePartitionKey, Stored> states = new TreeMap<>();
     private final int updatesPerSnapshot;

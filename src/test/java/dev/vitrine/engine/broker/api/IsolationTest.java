@@ -2,6 +2,7 @@ package dev.vitrine.engine.broker.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.engine.replica.BelowMinIsr;
 import dev.vitrine.engine.replica.ReadLimit;
 import dev.vitrine.engine.replica.ReadResult;
 
@@ -59,6 +60,7 @@ final class IsolationTest {
                 .appendAsCoordinator(
                         MemoryRecords.withEndTransactionMarker(
                                 1_000, producer, (short) 0, new EndTransactionMarker(type, 0)),
+                        BelowMinIsr.REFUSE,
                         -1,
                         60_000,
                         result -> assertThat(result.error()).isEqualTo(Errors.NONE));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.engine.controller.MetadataRecord;
 import dev.vitrine.engine.event.Event;
+import dev.vitrine.engine.replica.BelowMinIsr;
 import dev.vitrine.engine.replica.Partition;
 import dev.vitrine.engine.replica.ReadResult;
 
@@ -275,6 +276,7 @@ final class ProduceApiTest {
                 .appendAsCoordinator(
                         MemoryRecords.withEndTransactionMarker(
                                 1_000, 7, (short) 0, new EndTransactionMarker(type, 0)),
+                        BelowMinIsr.REFUSE,
                         -1,
                         0,
                         result -> {});

@@ -90,6 +90,18 @@ class ShareCoordinatorTest {
     }
 
     @Test
+    void aSummaryWaitsForTheWriteOfAnotherSharePartition() {
+        List<Errors> answers = new ArrayList<>();
+        var other = new SharePartitionKey("other", KEY.topicId(), KEY.partition());
+        log.coordinator.handle(new StateRequest.Initialize(other, 1, 0), _ -> {});
+        log.coordinator.handle(
+                new StateRequest.Summary(KEY), result -> answers.add(result.error()));
+        assertThat(answers).isEmpty();
+        log.settle();
+        assertThat(answers).containsExactly(Errors.NONE);
+    }
+
+    @Test
     void pruningDeletesNothingWithoutItsSnapshots() {
         log.outcome = Errors.NOT_ENOUGH_REPLICAS;
         prune();

@@ -3,6 +3,7 @@ package dev.vitrine.engine.broker.api.transaction;
 import dev.vitrine.engine.broker.api.MetadataView;
 import dev.vitrine.engine.env.Clock;
 import dev.vitrine.engine.event.TopicPartition;
+import dev.vitrine.engine.replica.BelowMinIsr;
 import dev.vitrine.engine.replica.Partition;
 import dev.vitrine.engine.replica.Replicas;
 import dev.vitrine.engine.transaction.Markers.Marker;
@@ -76,6 +77,7 @@ public final class MarkerAppends {
                                         ? ControlRecordType.COMMIT
                                         : ControlRecordType.ABORT,
                                 marker.coordinatorEpoch())),
+                BelowMinIsr.REFUSE,
                 -1,
                 TIMEOUT_MS,
                 result -> {
