@@ -41,7 +41,8 @@ class ConformancePageTest {
                     "admin",
                     "quotas",
                     "login",
-                    "rights");
+                    "rights",
+                    "min-isr");
 
     @Test
     void pageMatchesTheTables() throws IOException {

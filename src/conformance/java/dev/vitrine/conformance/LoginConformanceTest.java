@@ -77,7 +77,7 @@ final class LoginConformanceTest {
         return side;
     }
 
-    private static void compare(Runner runner, List<String> areas) throws IOException {
+    static void compare(Runner runner, List<String> areas) throws IOException {
         Known known = new Known();
         List<Path> withDifferences = new ArrayList<>();
         for (String area : areas) {

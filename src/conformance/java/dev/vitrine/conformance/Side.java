@@ -122,13 +122,7 @@ final class Side {
     }
 
     private int findCoordinator(String group) {
-        String body = "{\"keyType\":0,\"coordinatorKeys\":[" + quoted(group) + "]}";
-        JsonNode answer =
-                until(
-                        "a coordinator for " + group,
-                        () -> ask(1, ApiKeys.FIND_COORDINATOR, (short) 4, body),
-                        said -> said.at("/coordinators/0/errorCode").asInt(-1) == 0);
-        int node = answer.at("/coordinators/0/nodeId").asInt();
+        int node = findCoordinator(0, group);
         String groups = "{\"groups\":[" + quoted(group) + "]}";
         until(
                 "the coordinator of " + group + " to be one",
@@ -187,6 +181,36 @@ final class Side {
                 topic + "-" + partition + " to be led by " + leader,
                 () -> highWatermark(leader, topic, partition),
                 said -> said.path("errorCode").asInt(-1) == 0);
+    }
+
+    /// Waits until all brokers report a leader and that many in-sync replicas for the first
+    /// partition of a topic.
+    void awaitInSync(String topic, int replicas) {
+        String body =
+                "{\"topics\":[{\"name\":" + quoted(topic) + "}],\"allowAutoTopicCreation\":false}";
+        for (int broker : brokers.keySet()) {
+            until(
+                    replicas + " in-sync replicas of " + topic,
+                    () -> ask(broker, ApiKeys.METADATA, (short) 9, body),
+                    said ->
+                            isLed(said.at("/topics/0"), 1)
+                                    && said.at("/topics/0/partitions/0/isrNodes").size()
+                                            == replicas);
+        }
+    }
+
+    /// Asks for a coordinator until there is one. The first request creates its topic.
+    ///
+    /// @param keyType as in FindCoordinator
+    /// @return its broker
+    int findCoordinator(int keyType, String key) {
+        String body = "{\"keyType\":" + keyType + ",\"coordinatorKeys\":[" + quoted(key) + "]}";
+        return until(
+                        "a coordinator for " + key,
+                        () -> ask(1, ApiKeys.FIND_COORDINATOR, (short) 6, body),
+                        said -> said.at("/coordinators/0/errorCode").asInt(-1) == 0)
+                .at("/coordinators/0/nodeId")
+                .asInt();
     }
 
     /// Waits until a record may be read by consumers.
