@@ -14,11 +14,15 @@ import org.jspecify.annotations.Nullable;
 
 import java.awt.image.BufferedImage;
 import java.awt.image.DataBufferInt;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
 import javax.imageio.ImageIO;
+import javax.imageio.stream.ImageOutputStream;
+import javax.imageio.stream.MemoryCacheImageOutputStream;
 
 /// Still pictures, with or without a display.
 public final class Picture {
@@ -65,12 +69,18 @@ public final class Picture {
         if (folder != null) {
             Files.createDirectories(folder);
         }
-        WholeFile.write(
-                file,
-                out -> {
-                    if (!ImageIO.write(image, "png", out)) {
-                        throw new IOException("no PNG writer for " + file);
-                    }
-                });
+        WholeFile.write(file, out -> write(image, out));
+    }
+
+    /// Writes a picture as PNG. It encodes in memory first, because `ImageIO` hides the reason of a
+    /// failed write, and would use a temporary file.
+    public static void write(BufferedImage image, OutputStream out) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (ImageOutputStream encoded = new MemoryCacheImageOutputStream(bytes)) {
+            if (!ImageIO.write(image, "png", encoded)) {
+                throw new IOException("this Java cannot write PNG files");
+            }
+        }
+        bytes.writeTo(out);
     }
 }

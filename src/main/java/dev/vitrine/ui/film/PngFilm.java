@@ -1,5 +1,7 @@
 package dev.vitrine.ui.film;
 
+import dev.vitrine.ui.draw.Picture;
+
 import java.awt.image.BufferedImage;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -8,8 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Locale;
-
-import javax.imageio.ImageIO;
 
 /// A file for each picture: for `run.png` they are `run-001.png`, `run-002.png` and so on. It never
 /// writes over a file.
@@ -28,7 +28,7 @@ final class PngFilm implements Film {
         try (OutputStream out =
                 new BufferedOutputStream(
                         Files.newOutputStream(next, StandardOpenOption.CREATE_NEW))) {
-            ImageIO.write(picture, "png", out);
+            Picture.write(picture, out);
         }
     }
 

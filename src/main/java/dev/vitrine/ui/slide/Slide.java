@@ -31,8 +31,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-import javax.imageio.ImageIO;
-
 /// The stage of one step alone, in the light colours. Not for the JavaFX thread.
 ///
 /// @param lesson may have other texts than the one that was played
@@ -92,8 +90,7 @@ public record Slide(PlayedSteps played, Lesson lesson, int index) {
                                                             Colour.STAGE,
                                                             lesson.title())
                                                     .getBytes(StandardCharsets.UTF_8));
-                            case PNG ->
-                                    ImageIO.write(still(result.height(), PNG_SCALE), "png", out);
+                            case PNG -> Picture.write(still(result.height(), PNG_SCALE), out);
                             case GIF -> film(result.height(), out);
                         }
                     });
