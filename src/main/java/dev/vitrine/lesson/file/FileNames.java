@@ -73,7 +73,7 @@ public final class FileNames {
     }
 
     static List<Path> jsonFiles(Path folder) {
-        return list(folder, file -> JsonFile.hasSuffix(key(file)) && !isOfSystem(key(file)));
+        return list(folder, file -> JsonFile.hasSuffix(key(file)) && !isHidden(key(file)));
     }
 
     /// Sorted by name; empty if there is no such folder.
