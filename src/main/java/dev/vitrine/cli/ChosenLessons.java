@@ -12,6 +12,7 @@ import dev.vitrine.ui.model.Catalogue;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -21,7 +22,8 @@ import java.util.Optional;
 /// The lessons that the arguments of `play` name: files, ids, folders, courses and plans.
 ///
 /// @param isSuite false for one file or id
-record ChosenLessons(List<Chosen> all, boolean isSuite) {
+/// @param sources the folders and course files among the arguments
+record ChosenLessons(List<Chosen> all, boolean isSuite, List<Path> sources) {
     /// @param library has its glossary
     record Chosen(Path file, LessonLibrary library) {
         String id() {
@@ -34,9 +36,11 @@ record ChosenLessons(List<Chosen> all, boolean isSuite) {
         Map<String, Chosen> byId = new LinkedHashMap<>();
         boolean isSuite = arguments.size() > 1;
         LessonLibrary shipped = in.library();
+        List<Path> sources = new ArrayList<>();
         for (String argument : arguments) {
             Optional<List<Chosen>> several = several(argument, shipped);
             isSuite |= several.isPresent();
+            several.flatMap(_ -> existing(argument)).ifPresent(sources::add);
             for (Chosen each :
                     several.orElseGet(() -> List.of(new Chosen(in.file(argument), shipped)))) {
                 // Windows and macOS would give both one folder of pictures.
@@ -52,7 +56,18 @@ record ChosenLessons(List<Chosen> all, boolean isSuite) {
                 }
             }
         }
-        return new ChosenLessons(List.copyOf(byId.values()), isSuite);
+        return new ChosenLessons(List.copyOf(byId.values()), isSuite, List.copyOf(sources));
+    }
+
+    /// Whether these are all lessons of their suite. A plan or a list of lessons may be only a
+    /// part.
+    boolean isWhole() {
+        return !sources.isEmpty();
+    }
+
+    /// A sentence for each file or subfolder of the named folders whose lessons are not played.
+    List<String> skipped() {
+        return SkippedLessons.in(sources, all.stream().map(Chosen::file).toList());
     }
 
     /// Empty if the argument names one lesson, or nothing. An id comes before a folder of that

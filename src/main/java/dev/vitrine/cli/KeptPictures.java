@@ -1,50 +1,37 @@
 package dev.vitrine.cli;
 
 import dev.vitrine.cluster.live.files.FileErrors;
-import dev.vitrine.cluster.live.files.RetriedFiles;
 import dev.vitrine.lesson.Quantity;
 import dev.vitrine.support.failure.CommandException;
 import dev.vitrine.support.output.OutputKind;
-import dev.vitrine.ui.draw.Picture;
-import dev.vitrine.ui.draw.PictureDifference;
 import dev.vitrine.ui.still.PictureText;
 import dev.vitrine.ui.still.Screenshot;
+
+import org.jspecify.annotations.Nullable;
 
 import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
-
-import javax.imageio.ImageIO;
 
 /// The pictures and texts that `play --shots` once wrote to a folder. Compares those of a new run
 /// with them, and changes them only in [#accept].
+///
+/// A run calls [#compare] for each picture, and then [#alignSteps]. Further runs call [#confirm].
 final class KeptPictures {
-    private static final String NAME = "(\\d+\\.\\d+(-[a-z]+)?|end)";
-
-    /// The comparison of one picture and its text.
-    ///
-    /// @param problems a message for each file that differs, is missing or is left over, by the
-    ///   name of that file
-    /// @param mayBeChance whether another run could have another result
-    record Result(
-            PictureFiles files,
-            Map<String, String> problems,
-            List<LineDifference.Change> changes,
-            boolean mayBeChance) {
-        boolean passed() {
-            return problems.isEmpty();
-        }
-    }
+    /// Stands for the pixels of a picture, which would need too much memory.
+    private static final BufferedImage NO_PIXELS =
+            new BufferedImage(1, 1, BufferedImage.TYPE_INT_RGB);
 
     private final Path folder;
     private final boolean isOnlyText;
@@ -52,16 +39,22 @@ final class KeptPictures {
     /// False for the folder of an older version.
     private final boolean hasTexts;
 
-    /// The files that no new picture was compared with so far.
-    private final Set<Path> open = new TreeSet<>();
+    private final KeptFiles kept;
 
-    private final Map<String, Result> results = new LinkedHashMap<>();
+    /// What the folder says to vary, by the names of the kept pictures.
+    private final SortedMap<String, Variation> stored;
 
-    /// What the folder says to vary, and what further runs have found since.
-    private final SortedMap<String, Variation> varies;
-
+    /// What further runs have found since, by the names of the new pictures.
     private final SortedMap<String, Variation> found = new TreeMap<>();
-    private int withoutStage;
+
+    /// The pictures of the first run, without their pixels.
+    private final Map<String, Screenshot> taken = new LinkedHashMap<>();
+
+    private final Map<String, ComparedPicture> results = new LinkedHashMap<>();
+    private StepAlignment steps = StepAlignment.NONE;
+
+    /// Whether a kept picture without a new one is a failure.
+    private boolean hasLeftOvers = true;
 
     /// @throws CommandException if the folder has nothing to compare with
     KeptPictures(Path folder, boolean isOnlyText) {
@@ -72,21 +65,17 @@ final class KeptPictures {
     KeptPictures(Path folder, boolean isOnlyText, boolean mayBeEmpty) {
         this.folder = folder;
         this.isOnlyText = isOnlyText;
-        List<Path> pictures = files(folder, PictureFiles.PNG);
-        List<Path> texts =
-                files(folder, PictureTextFile.ENDING).stream()
-                        .filter(PictureTextFile::isOwn)
-                        .toList();
-        boolean isNew = mayBeEmpty && texts.isEmpty() && pictures.isEmpty();
-        hasTexts = isNew || !texts.isEmpty();
+        kept = KeptFiles.in(folder);
+        boolean isNew = mayBeEmpty && kept.isEmpty();
+        hasTexts = isNew || !kept.texts().isEmpty();
         if (isOnlyText && !hasTexts) {
             throw new CommandException(
                     "there are no texts of pictures in "
                             + folder
                             + " to compare with; --shots writes them"
-                            + (pictures.isEmpty() ? "" : ", and older versions did not"));
+                            + (kept.isEmpty() ? "" : ", and older versions did not"));
         }
-        if (!isNew && !isOnlyText && pictures.isEmpty()) {
+        if (!isNew && !isOnlyText && kept.pictures().isEmpty()) {
             throw new CommandException(
                     "there are no pictures in "
                             + folder
@@ -95,170 +84,114 @@ final class KeptPictures {
                                     ? "add --text to compare its texts"
                                     : "--shots writes them"));
         }
-
-        open.addAll(texts);
-        if (!isOnlyText) {
-            // Without its text, a picture beside other texts is the user's own.
-            pictures.stream()
-                    .filter(each ->
-                            !hasTexts
-                                    || texts.contains(
-                                            each.resolveSibling(
-                                                    String.valueOf(each.getFileName())
-                                                            .replace(
-                                                                    PictureFiles.PNG,
-                                                                    PictureTextFile.ENDING))))
-                    .forEach(open::add);
-        }
-        varies = VariationsFile.read(folder);
+        stored = VariationsFile.read(folder);
     }
 
-    private static List<Path> files(Path folder, String ending) {
-        if (!Files.isDirectory(folder)) {
-            return List.of();
-        }
-        Pattern name = Pattern.compile(NAME + Pattern.quote(ending));
-        try (Stream<Path> files = Files.list(folder)) {
-            return files.filter(file -> name.matcher(String.valueOf(file.getFileName())).matches())
-                    .toList();
-        } catch (IOException e) {
-            throw new CommandException(folder + " cannot be read: " + FileErrors.reason(e));
-        }
+    private PictureFiles files(String name) {
+        return new PictureFiles(folder, name);
     }
 
-    void compare(Screenshot taken) {
-        withoutStage += taken.varying() == null || results.containsKey(taken.name()) ? 0 : 1;
-        PictureFiles files = new PictureFiles(folder, taken.name());
-        Variation left = varies.getOrDefault(taken.name(), Variation.NONE);
-        open.removeAll(List.of(files.picture(), files.text()));
-        Map<String, String> problems = new LinkedHashMap<>();
-        try {
-            Files.createDirectories(folder);
-            files.deleteNew();
-            String ofPixels = isOnlyText ? "" : difference(files, taken, left);
-            if (!ofPixels.isEmpty()) {
-                OutputCheck.require(OutputKind.PNG, files.newPicture());
-                Picture.write(taken.picture(), files.newPicture());
-                problems.put(
-                        taken.name() + PictureFiles.PNG,
-                        files.picture()
-                                + " "
-                                + ofPixels
-                                + ". The new picture is "
-                                + files.newPicture().getFileName()
-                                + ".");
+    private PictureComparison comparison() {
+        return new PictureComparison(folder, !isOnlyText, hasTexts, steps.hasEdits());
+    }
+
+    /// @param name of a new picture
+    private Variation variation(String name) {
+        return steps.keptName(name)
+                .map(stored::get)
+                .orElse(Variation.NONE)
+                .and(found.getOrDefault(name, Variation.NONE));
+    }
+
+    void compare(Screenshot shot) {
+        String name = shot.name();
+        taken.put(name, shot.withPicture(NO_PIXELS));
+        Optional<String> keptName = steps.keptName(name);
+        results.put(
+                name,
+                keptName.isPresent()
+                        ? comparison().compare(shot, files(keptName.get()), variation(name))
+                        : comparison()
+                                .withoutKept(
+                                        shot,
+                                        "%s, so %s has no kept picture for %s."
+                                                .formatted(
+                                                        steps.insertion(name).orElseThrow(),
+                                                        folder,
+                                                        name)));
+    }
+
+    /// Finds inserted and removed steps, and compares each other step with its kept pictures.
+    ///
+    /// @param isComplete false if the run has stopped early. Then no picture is left over
+    void alignSteps(boolean isComplete) {
+        hasLeftOvers = isComplete;
+        if (differences().isEmpty()) {
+            return;
+        }
+        Map<String, PictureText> keptTexts = new HashMap<>();
+        for (String name : kept.texts()) {
+            PictureTextFile.read(files(name).text()).ifPresent(text -> keptTexts.put(name, text));
+        }
+        // A text that cannot be read has its own message, and is no removed step.
+        if (keptTexts.size() < kept.texts().size()) {
+            return;
+        }
+        Map<String, PictureText> newTexts = new HashMap<>();
+        taken.forEach((name, shot) -> newTexts.put(name, shot.text()));
+        steps = StepAlignment.of(keptTexts, newTexts);
+        if (steps.hasEdits()) {
+            for (ComparedPicture each : List.copyOf(results.values())) {
+                if (!each.passed()
+                        || !steps.keptName(each.name()).equals(Optional.of(each.name()))) {
+                    compare(firstShot(each));
+                }
             }
-            PictureTextFile.Comparison ofText =
-                    !hasTexts
-                            ? new PictureTextFile.Comparison("")
-                            : Files.isRegularFile(files.text())
-                                    ? PictureTextFile.compare(files.text(), taken, left)
-                                    : new PictureTextFile.Comparison("is missing.");
-            if (!ofText.problem().isEmpty()) {
-                PictureTextFile.write(taken.text(), files.newText());
-                problems.put(
-                        taken.name() + PictureTextFile.ENDING,
-                        files.text()
-                                + " "
-                                + ofText.problem()
-                                + "\n  The new text is "
-                                + files.newText().getFileName()
-                                + ".");
-            }
-            results.put(
-                    taken.name(),
-                    new Result(
-                            files,
-                            problems,
-                            ofText.changes(),
-                            !ofText.changes().isEmpty() || Files.exists(files.difference())));
-        } catch (IOException e) {
-            throw new CommandException(
-                    "cannot write the difference to " + folder + ": " + FileErrors.reason(e));
         }
     }
 
-    /// What is wrong with a kept picture, as the end of a sentence; empty for nothing.
-    private static String difference(PictureFiles files, Screenshot taken, Variation left)
-            throws IOException {
-        if (!Files.exists(files.picture())) {
-            return "is missing";
+    /// A picture of the first run. Its pixels are in its new file, or else equal the kept ones.
+    private Screenshot firstShot(ComparedPicture result) {
+        Screenshot shot = Objects.requireNonNull(taken.get(result.name()));
+        if (isOnlyText) {
+            return shot;
         }
-        BufferedImage actual = taken.picture();
-        BufferedImage kept;
-        try {
-            kept = ImageIO.read(files.picture().toFile());
-        } catch (IOException e) {
-            return "cannot be read: " + FileErrors.reason(e);
+        Path actual = files(result.name()).newPicture();
+        PictureFiles same = result.kept();
+        Path file = same == null || Files.exists(actual) ? actual : same.picture();
+        BufferedImage pixels = PictureFiles.read(file);
+        if (pixels == null) {
+            throw new CommandException(file + " cannot be read");
         }
-        if (kept == null) {
-            return "is not a picture";
-        }
-        if (!size(kept).equals(size(actual))) {
-            return "was written with --size " + size(kept) + ", not " + size(actual);
-        }
-        PictureDifference difference =
-                PictureDifference.outside(
-                        Stream.of(
-                                        Stream.ofNullable(taken.varying()),
-                                        taken.ignored().stream(),
-                                        left.areas().stream())
-                                .flatMap(each -> each)
-                                .toList(),
-                        kept,
-                        actual);
-        if (!difference.isVisible()) {
-            return "";
-        }
-        OutputCheck.require(OutputKind.PNG, files.difference());
-        Picture.write(difference.picture(), files.difference());
-        return "differs in "
-                + difference.pixels()
-                + " pixels: see "
-                + files.difference().getFileName();
-    }
-
-    private static String size(BufferedImage picture) {
-        return picture.getWidth() + "x" + picture.getHeight();
+        return shot.withPicture(pixels);
     }
 
     /// Whether a difference could be chance, so that another run is worth its time.
     boolean hasDoubts() {
-        return results.values().stream().anyMatch(Result::mayBeChance);
+        return results.values().stream().anyMatch(ComparedPicture::mayBeChance);
     }
 
-    /// Takes a picture of a further run. What differs between the new runs is chance, and no longer
-    /// counts.
+    /// Takes a picture of a further run. It passes if it matches the kept one. Also, what differs
+    /// between the new runs is chance, and no longer counts.
     void confirm(Screenshot again) {
-        Result first = results.get(again.name());
-        if (first == null || first.passed()) {
+        String name = again.name();
+        ComparedPicture result = results.get(name);
+        if (result == null || result.passed()) {
             return;
         }
-        PictureFiles files = first.files();
-        PictureText text =
-                PictureTextFile.read(files.newText())
-                        .or(() -> PictureTextFile.read(files.text()))
-                        .orElse(again.text());
-        BufferedImage picture =
-                isOnlyText
-                        ? null
-                        : PictureFiles.read(
-                                Files.exists(files.newPicture())
-                                        ? files.newPicture()
-                                        : files.picture());
-        Variation known = varies.getOrDefault(again.name(), Variation.NONE);
-        Variation more = Variation.between(text, picture, again);
-        if (!known.and(more).equals(known)) {
-            varies.put(again.name(), known.and(more));
-            found.merge(again.name(), more, Variation::and);
-            compare(
-                    new Screenshot(
-                            again.name(),
-                            picture == null ? again.picture() : picture,
-                            text,
-                            again.varying(),
-                            again.parts(),
-                            again.ignored()));
+        Screenshot first = firstShot(result);
+        Variation known = variation(name);
+        Variation more =
+                Variation.between(first.text(), isOnlyText ? null : first.picture(), again);
+        boolean isNew = !known.and(more).equals(known);
+        if (isNew) {
+            found.merge(name, more, Variation::and);
+        }
+        PictureFiles keptFiles = result.kept();
+        if (keptFiles != null && comparison().matches(again, keptFiles, variation(name))) {
+            compare(again);
+        } else if (isNew) {
+            compare(first);
         }
     }
 
@@ -267,85 +200,132 @@ final class KeptPictures {
         return found;
     }
 
+    /// Sentences on the steps whose pictures are kept under another number.
+    List<String> renumbering() {
+        return steps.renumbering();
+    }
+
     /// What was compared: `12 pictures, 2 of them without the stage`.
     String summary() {
+        long withoutStage = taken.values().stream().filter(each -> each.varying() != null).count();
         return Quantity.of(results.size(), isOnlyText ? "text" : "picture")
                 + (withoutStage == 0 ? "" : ", " + withoutStage + " of them without the stage");
     }
 
     /// Those of the run, and then those that are left over. Call it after the run.
-    List<Result> results() {
-        Map<String, Result> all = new LinkedHashMap<>(results);
-        for (Path file : open) {
-            String fileName = String.valueOf(file.getFileName());
-            String name = fileName.substring(0, fileName.lastIndexOf('.'));
-            all.computeIfAbsent(
-                            name,
-                            _ ->
-                                    new Result(
-                                            new PictureFiles(folder, name),
-                                            new LinkedHashMap<>(),
-                                            List.of(),
-                                            false))
-                    .problems()
-                    .put(fileName, file + " is left over: the lesson did not take this picture.");
+    List<ComparedPicture> results() {
+        List<ComparedPicture> all = new ArrayList<>(results.values());
+        leftOver().forEach(name -> all.add(leftOver(name)));
+        return List.copyOf(all);
+    }
+
+    private List<String> leftOver() {
+        SortedSet<String> names = kept.names();
+        results.keySet().forEach(name -> steps.keptName(name).ifPresent(names::remove));
+        return hasLeftOvers ? List.copyOf(names) : List.of();
+    }
+
+    private ComparedPicture leftOver(String name) {
+        Map<String, String> problems = new LinkedHashMap<>();
+        Optional<String> removal = steps.removal(name);
+        if (removal.isPresent()) {
+            String file = name + comparison().ending();
+            problems.put(file, removal.get() + ", so " + folder.resolve(file) + " is left over.");
+        } else {
+            String reason = " is left over: the lesson did not take this picture.";
+            if (!isOnlyText && kept.pictures().contains(name)) {
+                problems.put(name + PictureFiles.PNG, files(name).picture() + reason);
+            }
+            if (kept.texts().contains(name)) {
+                problems.put(name + PictureTextFile.ENDING, files(name).text() + reason);
+            }
         }
-        return List.copyOf(all.values());
+        return new ComparedPicture(
+                results.containsKey(name) ? name + " (left over)" : name,
+                files(name),
+                null,
+                problems,
+                List.of(),
+                false);
     }
 
     /// A message for each file that differs, is missing or is left over.
     List<String> differences() {
-        return List.copyOf(differencesByName().values());
+        return results().stream().flatMap(each -> each.problems().values().stream()).toList();
     }
 
-    /// The same messages, by the name of the file.
-    Map<String, String> differencesByName() {
-        Map<String, String> all = new LinkedHashMap<>();
-        results().forEach(each -> all.putAll(each.problems()));
-        return all;
-    }
-
-    /// Replaces the files that differ, and deletes those that are left over. Afterwards all results
-    /// pass.
+    /// Replaces the files that differ, renumbers those of moved steps, and deletes those that are
+    /// left over. Afterwards all results pass.
     ///
     /// @return how many pictures that has changed
-    /// @throws CommandException if a file of another kind has the name of one of them. Then nothing
-    ///   is changed
+    /// @throws CommandException if a file is in the way, or cannot be changed. Then nothing is
+    ///   changed
     int accept() {
-        List<Result> wrong = results().stream().filter(each -> !each.passed()).toList();
-        for (Result each : wrong) {
-            if (Files.exists(each.files().newPicture())) {
-                OutputCheck.require(OutputKind.PNG, each.files().picture());
-            }
-            if (PictureTextFile.isOwn(each.files().newText())) {
-                OutputCheck.require(OutputKind.PICTURE_TEXT, each.files().text());
-            }
+        FolderChange change = new FolderChange(folder);
+        List<String> leftOver = leftOver();
+        leftOver.forEach(name -> kept.filesOf(name).forEach(change::delete));
+        int changed = leftOver.size();
+        SortedMap<String, Variation> varies = new TreeMap<>();
+        for (ComparedPicture each : results.values()) {
+            changed += plan(each, change) ? 1 : 0;
+            varies.put(each.name(), variation(each.name()));
         }
+        varies.values().removeIf(Variation::isEmpty);
+        change.apply(() -> VariationsFile.write(varies, folder));
+        results.replaceAll((_, each) -> each.withoutProblems());
+        hasLeftOvers = false;
         try {
-            for (Result each : wrong) {
-                accept(each.files());
-            }
+            kept.deleteNew();
         } catch (IOException e) {
             throw new CommandException("cannot change " + folder + ": " + FileErrors.reason(e));
         }
-        open.clear();
-        varies.keySet().retainAll(results.keySet());
-        VariationsFile.write(varies, folder);
-        return wrong.size();
+        return changed;
     }
 
-    private void accept(PictureFiles files) throws IOException {
-        if (results.replace(files.name(), new Result(files, Map.of(), List.of(), false)) == null) {
-            PictureFiles.deletePicture(files.picture());
-            PictureFiles.deleteText(files.text());
-        } else {
-            if (Files.exists(files.newPicture())) {
-                RetriedFiles.move(files.newPicture(), files.picture());
-            }
-            if (PictureTextFile.isOwn(files.newText())) {
-                RetriedFiles.move(files.newText(), files.text());
-            }
+    /// @return whether a file of the picture changes
+    private boolean plan(ComparedPicture result, FolderChange change) {
+        PictureFiles to = files(result.name());
+        PictureFiles from = result.kept();
+        List<Path> own = from == null ? List.of() : kept.filesOf(from.name());
+        boolean hasNewPicture =
+                !isOnlyText
+                        && Files.exists(to.newPicture())
+                        && OutputKind.PNG.mayReplace(to.newPicture());
+        boolean hasNewText = PictureTextFile.isOwn(to.newText());
+        if (hasNewPicture) {
+            OutputCheck.require(OutputKind.PNG, to.picture());
         }
-        files.deleteNew();
+        if (hasNewText) {
+            OutputCheck.require(OutputKind.PICTURE_TEXT, to.text());
+        }
+        boolean changesPicture =
+                plan(
+                        from != null && own.contains(from.picture()) ? from.picture() : null,
+                        hasNewPicture ? to.newPicture() : null,
+                        to.picture(),
+                        change);
+        boolean changesText =
+                plan(
+                        from != null && own.contains(from.text()) ? from.text() : null,
+                        hasNewText ? to.newText() : null,
+                        to.text(),
+                        change);
+        return changesPicture || changesText;
+    }
+
+    /// @param old the kept file; null for none
+    /// @param actual the file that replaces it; null for none
+    /// @return whether the file `to` changes
+    private static boolean plan(
+            @Nullable Path old, @Nullable Path actual, Path to, FolderChange change) {
+        Path source = actual == null ? old : actual;
+        if (source == null || source.equals(to)) {
+            return false;
+        }
+        if (old != null) {
+            change.delete(old);
+        }
+        change.rename(source, to);
+        return true;
     }
 }

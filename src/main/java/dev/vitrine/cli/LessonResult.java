@@ -1,7 +1,9 @@
 package dev.vitrine.cli;
 
 import dev.vitrine.lesson.FactResult;
-import dev.vitrine.run.player.Report;
+import dev.vitrine.lesson.Outcome;
+import dev.vitrine.support.failure.CommandException;
+import dev.vitrine.support.failure.UserFacingException;
 
 import org.jspecify.annotations.Nullable;
 
@@ -9,40 +11,68 @@ import java.util.List;
 
 /// What `play` has found in one lesson.
 ///
-/// @param report null if the lesson could not be played
-/// @param error why not; otherwise empty
-/// @param pictures empty without `--compare`
+/// @param outcome null if an error has ended the run
+/// @param error its message; otherwise empty
+/// @param isUntested whether the error is not the lesson's, such as a full disk
 /// @param checkedReferences whether `--check` has looked at the stage
+/// @param references a sentence for each thing that a text refers to and the stage does not show
+/// @param pictures empty without `--compare`
+/// @param renumbering sentences on the steps whose pictures are kept under another number
 /// @param accepted how many pictures `--accept` has changed
 record LessonResult(
         String id,
-        @Nullable Report report,
+        @Nullable Outcome outcome,
         String error,
-        List<KeptPictures.Result> pictures,
+        boolean isUntested,
         boolean checkedReferences,
+        List<String> references,
+        List<ComparedPicture> pictures,
+        List<String> renumbering,
         int accepted) {
-    static LessonResult ofError(String id, String error) {
-        return new LessonResult(id, null, error, List.of(), false, 0);
+    static LessonResult of(
+            String id, Outcome outcome, boolean checkedReferences, List<String> references) {
+        return new LessonResult(
+                id, outcome, "", false, checkedReferences, references, List.of(), List.of(), 0);
+    }
+
+    static LessonResult ofError(String id, UserFacingException error) {
+        return new LessonResult(
+                id,
+                null,
+                String.valueOf(error.getMessage()),
+                error instanceof CommandException,
+                false,
+                List.of(),
+                List.of(),
+                List.of(),
+                0);
+    }
+
+    LessonResult withPictures(List<ComparedPicture> compared, List<String> moves, int changed) {
+        return new LessonResult(
+                id,
+                outcome,
+                error,
+                isUntested,
+                checkedReferences,
+                references,
+                compared,
+                moves,
+                changed);
     }
 
     List<FactResult> facts() {
-        return report == null ? List.of() : report.outcome().facts();
-    }
-
-    List<String> references() {
-        return report == null ? List.of() : report.references();
+        return outcome == null ? List.of() : outcome.facts();
     }
 
     /// Why it was not played to its end; empty if it was.
     String stop() {
-        return report == null
+        return outcome == null
                 ? error
-                : report.outcome().broken().isEmpty()
-                        ? ""
-                        : "The lesson stopped: " + report.outcome().broken() + ".";
+                : outcome.broken().isEmpty() ? "" : "The lesson stopped: " + outcome.broken() + ".";
     }
 
-    List<KeptPictures.Result> wrongPictures() {
+    List<ComparedPicture> wrongPictures() {
         return pictures.stream().filter(each -> !each.passed()).toList();
     }
 
@@ -50,8 +80,12 @@ record LessonResult(
         return facts().stream().filter(each -> !each.holds()).toList();
     }
 
-    /// @param factsCount whether a fact that does not hold fails it
-    boolean passed(boolean factsCount) {
-        return report != null && (factsCount ? report.passed() : report.picturesPassed());
+    /// Whether it passes, apart from its pictures.
+    boolean playedRight() {
+        return outcome != null && outcome.passed() && references.isEmpty();
+    }
+
+    boolean passed() {
+        return playedRight() && wrongPictures().isEmpty();
     }
 }

@@ -13,7 +13,6 @@ import dev.vitrine.lesson.json.LessonFileException;
 import dev.vitrine.model.fault.TimeCommand;
 import dev.vitrine.run.player.Audience;
 import dev.vitrine.run.player.Player;
-import dev.vitrine.run.player.Report;
 import dev.vitrine.support.failure.CommandException;
 import dev.vitrine.support.text.Texts;
 import dev.vitrine.ui.draw.HeadlessDrawing;
@@ -58,9 +57,10 @@ record LessonRun(
     /// @param err gets failures
     record Output(PrintWriter text, PrintWriter notes, PrintWriter err) {}
 
-    /// @param folder of its pictures, within those of the options; empty for these themselves
-    LessonResult play(Lesson read, LessonLibrary library, String folder, Output to)
+    /// @param isAlone whether the command names only this lesson
+    LessonResult play(Lesson read, ChosenLessons.Chosen chosen, boolean isAlone, Output to)
             throws InterruptedException {
+        LessonLibrary library = chosen.library();
         Lesson lesson = read;
         if (solution != null && read.isPuzzle()) {
             PuzzleLessons of = new PuzzleLessons(read);
@@ -71,8 +71,8 @@ record LessonRun(
         if (pictures.areWanted()) {
             var _ = pictures.format();
         }
-        KeptPictures kept = pictures.kept(folder);
-        WrittenPictures written = pictures.written(folder);
+        KeptPictures kept = pictures.kept(chosen.id(), isAlone);
+        WrittenPictures written = pictures.written(chosen.id(), isAlone);
         PictureReport drawn = new PictureReport();
         boolean checksReferences = check && lesson.hasReferences() && canDraw(to.err);
         Consumer<Screenshot> take =
@@ -88,43 +88,34 @@ record LessonRun(
                 pictures.areWanted() || checksReferences
                         ? playAndDraw(lesson, library, text, take, checksReferences ? drawn : null)
                         : play(lesson, text);
+        if (kept != null) {
+            kept.alignSteps(outcome.broken().isEmpty());
+        }
         if (outcome.passed()) {
-            findChance(lesson, library, values, written, kept);
+            outcome = findChance(lesson, library, values, outcome, written, kept);
         }
         if (lesson.isPuzzle() && playsAllOfPuzzle) {
             outcome = playOtherChecks(lesson, outcome, text, to.text);
         }
-        if (factsCount() && !outcome.passed()) {
-            printWrong(outcome, to.err);
-        }
+        printWrong(outcome, to.err);
         drawn.print(to.text, to.notes, to.err);
         if (written != null) {
             printVariations(written.finish(), "--compare leaves it out.", to.notes);
             to.text.println("Wrote " + Quantity.of(written.count(), "picture") + ".");
         }
-        int accepted = kept == null ? 0 : judge(kept, outcome, to);
-        return new LessonResult(
-                read.id(),
-                new Report(
-                        outcome,
-                        kept == null ? Map.of() : kept.differencesByName(),
-                        drawn.failures()),
-                "",
-                kept == null ? List.of() : kept.results(),
-                checksReferences,
-                accepted);
-    }
-
-    /// Whether a lesson fails if one of its facts does not hold.
-    boolean factsCount() {
-        return check || pictures.accepts();
+        LessonResult result =
+                LessonResult.of(read.id(), outcome, checksReferences, drawn.failures());
+        return kept == null ? result : judge(kept, result, to);
     }
 
     /// Plays the lesson again, to find what does not repeat in its pictures.
-    private void findChance(
+    ///
+    /// @return the outcome of the first run, with that of a further run that has failed
+    private Outcome findChance(
             Lesson lesson,
             LessonLibrary library,
             @Nullable Map<String, String> values,
+            Outcome outcome,
             @Nullable WrittenPictures written,
             @Nullable KeptPictures kept)
             throws InterruptedException {
@@ -133,9 +124,9 @@ record LessonRun(
             boolean hasNew =
                     run == 0 && pictures.accepts() && kept != null && !kept.differences().isEmpty();
             if (first == null && !hasNew && (kept == null || !kept.hasDoubts())) {
-                return;
+                break;
             }
-            var _ =
+            Outcome further =
                     playAndDraw(
                             lesson,
                             library,
@@ -149,16 +140,24 @@ record LessonRun(
                                 }
                             },
                             null);
+            if (!further.passed()) {
+                return outcome.and("run " + (run + 2), further);
+            }
         }
+        return outcome;
     }
 
-    /// @return how many pictures were accepted
-    private int judge(KeptPictures kept, Outcome outcome, Output to) {
-        boolean accepts = pictures.accepts() && outcome.passed();
+    /// Accepts the pictures if that is wanted, and prints how they compare.
+    ///
+    /// @param played the result without the pictures
+    private LessonResult judge(KeptPictures kept, LessonResult played, Output to) {
+        boolean accepts = pictures.accepts() && played.passed();
         printVariations(
                 kept.foundVariations(),
                 accepts ? "--compare leaves it out." : "It does not count. --accept stores that.",
                 to.notes);
+        List<String> notes = kept.renumbering();
+        notes.forEach(to.notes::println);
         int accepted = accepts ? kept.accept() : 0;
         if (pictures.accepts() && !accepts) {
             to.err.println("Nothing is accepted, because the lesson fails. Correct it first.");
@@ -168,7 +167,7 @@ record LessonRun(
             to.text.println("Compared " + kept.summary() + ": no difference.");
         }
         kept.differences().stream().flatMap(String::lines).forEach(to.err::println);
-        return accepted;
+        return played.withPictures(kept.results(), notes, accepted);
     }
 
     private static void printVariations(

@@ -1,7 +1,10 @@
 package dev.vitrine.cli;
 
+import dev.vitrine.cluster.live.files.FileErrors;
 import dev.vitrine.cluster.live.files.RetriedFiles;
+import dev.vitrine.support.failure.CommandException;
 import dev.vitrine.support.output.OutputKind;
+import dev.vitrine.ui.draw.Picture;
 
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +50,16 @@ record PictureFiles(Path folder, String name) {
         }
     }
 
+    /// @throws CommandException if the file has something else, or cannot be written
+    static void write(BufferedImage picture, Path file) {
+        OutputCheck.require(OutputKind.PNG, file);
+        try {
+            Picture.write(picture, file);
+        } catch (IOException e) {
+            throw new CommandException(file + " cannot be written: " + FileErrors.reason(e));
+        }
+    }
+
     /// Deletes what a comparison has written.
     void deleteNew() throws IOException {
         deletePicture(newPicture());
@@ -54,13 +67,13 @@ record PictureFiles(Path folder, String name) {
         deleteText(newText());
     }
 
-    static void deletePicture(Path file) throws IOException {
+    private static void deletePicture(Path file) throws IOException {
         if (Files.isRegularFile(file) && OutputKind.PNG.mayReplace(file)) {
             RetriedFiles.delete(file);
         }
     }
 
-    static void deleteText(Path file) throws IOException {
+    private static void deleteText(Path file) throws IOException {
         if (PictureTextFile.isOwn(file)) {
             RetriedFiles.delete(file);
         }

@@ -11,6 +11,7 @@ import picocli.CommandLine.Option;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -47,8 +48,9 @@ final class PictureOptions {
     @Option(
             names = "--accept",
             description =
-                    "With --compare: replace the pictures that differ, and delete those that are"
-                            + " left over. A lesson in which a fact fails keeps its pictures.")
+                    "With --compare: replace the pictures that differ, renumber those of moved"
+                            + " steps, and delete those that are left over. A lesson that fails in"
+                            + " another way keeps its pictures.")
     private boolean accepts;
 
     @Option(
@@ -137,19 +139,33 @@ final class PictureOptions {
 
     /// The pictures of `--compare`; null without it. A lesson that is new in a suite has none yet.
     ///
-    /// @param lesson the id of a lesson of a suite; empty for a single one
-    @Nullable KeptPictures kept(String lesson) {
-        return compare == null
-                ? null
-                : new KeptPictures(
-                        compare.resolve(lesson), isOnlyText, accepts || !lesson.isEmpty());
+    /// @param isAlone whether the command names only this lesson
+    @Nullable KeptPictures kept(String lesson, boolean isAlone) {
+        if (compare == null) {
+            return null;
+        }
+        Path folder = keptFolder(compare, lesson, isAlone);
+        return new KeptPictures(folder, isOnlyText, accepts || !folder.equals(compare));
+    }
+
+    private static Path keptFolder(Path root, String lesson, boolean isAlone) {
+        return !isAlone || SuiteFolder.isOne(root) ? root.resolve(lesson) : root;
     }
 
     /// The folder of `--shots`; null without it.
-    @Nullable WrittenPictures written(String lesson) {
-        return shots == null
-                ? null
-                : new WrittenPictures(
-                        shots.resolve(lesson), compare == null ? null : compare.resolve(lesson));
+    @Nullable WrittenPictures written(String lesson, boolean isAlone) {
+        if (shots == null) {
+            return null;
+        }
+        boolean isInSuite =
+                !isAlone || (Files.isDirectory(shots.resolve(lesson)) && SuiteFolder.isOne(shots));
+        return new WrittenPictures(
+                isInSuite ? shots.resolve(lesson) : shots,
+                compare == null ? null : keptFolder(compare, lesson, isAlone));
+    }
+
+    /// The folder of `--compare`; empty without it.
+    Optional<SuiteFolder> suite() {
+        return Optional.ofNullable(compare).map(SuiteFolder::new);
     }
 }

@@ -1,6 +1,7 @@
 package dev.vitrine.cli;
 
 import dev.vitrine.cluster.live.files.FileErrors;
+import dev.vitrine.cluster.live.files.WholeFile;
 import dev.vitrine.lesson.json.JsonFile;
 import dev.vitrine.lesson.json.LessonFileException;
 import dev.vitrine.support.failure.CommandException;
@@ -26,7 +27,7 @@ final class PictureTextFile {
     static void write(PictureText text, Path file) {
         OutputCheck.require(OutputKind.PICTURE_TEXT, file);
         try {
-            Files.write(file, text.write().getBytes(StandardCharsets.UTF_8));
+            WholeFile.write(file, out -> out.write(text.write().getBytes(StandardCharsets.UTF_8)));
         } catch (IOException e) {
             throw new CommandException(file + " cannot be written: " + FileErrors.reason(e));
         }

@@ -31,17 +31,15 @@ final class ReportPage {
 
     private ReportPage() {}
 
-    static String of(List<LessonResult> results) {
+    static String of(Verdict verdict) {
         ReportPage page = new ReportPage();
-        page.write(results);
+        page.write(verdict);
         return WebPage.ofReport("Vitrine: test results", page.html);
     }
 
-    private void write(List<LessonResult> results) {
-        List<LessonResult> failed = results.stream().filter(each -> !each.passed(true)).toList();
-        html.open("main")
-                .text("h1", Summary.count(results, true))
-                .text("p", Summary.nextStep(results));
+    private void write(Verdict verdict) {
+        List<LessonResult> failed = verdict.failedLessons();
+        html.open("main").text("h1", Summary.count(verdict)).text("p", Summary.nextStep(verdict));
         if (failed.size() > 1) {
             html.open("ul");
             for (int i = 0; i < failed.size(); i++) {
@@ -52,9 +50,13 @@ final class ReportPage {
         for (int i = 0; i < failed.size(); i++) {
             lesson(failed.get(i), "lesson-" + i);
         }
+        html.text("h2", verdict.leftOver().isEmpty() ? "" : "Pictures without a lesson");
+        verdict.leftOver().forEach(each -> html.text("p", each.problem(), "class", "failure"));
+        html.text("h2", verdict.skipped().isEmpty() ? "" : "Skipped");
+        verdict.skipped().forEach(each -> html.text("p", each));
         String passed =
-                results.stream()
-                        .filter(each -> each.passed(true))
+                verdict.lessons().stream()
+                        .filter(LessonResult::passed)
                         .map(LessonResult::id)
                         .collect(Collectors.joining(", "));
         html.text("h2", passed.isEmpty() ? "" : "Passed").text("p", passed).close("main");
@@ -68,13 +70,15 @@ final class ReportPage {
                 .filter(FactResult::reached)
                 .forEach(each -> html.text("p", TextLesson.wrong(each), "class", "failure"));
         result.references().forEach(each -> html.text("p", each, "class", "failure"));
+        result.renumbering().forEach(each -> html.text("p", each));
         result.wrongPictures().forEach(this::picture);
         html.close("section");
     }
 
-    private void picture(KeptPictures.Result result) {
-        PictureFiles files = result.files();
-        html.open("article").text("h3", "Picture " + files.name());
+    private void picture(ComparedPicture result) {
+        PictureFiles kept = result.kept();
+        PictureFiles taken = result.taken();
+        html.open("article").text("h3", "Picture " + result.name());
         result.problems()
                 .values()
                 .forEach(each ->
@@ -82,11 +86,11 @@ final class ReportPage {
         result.changes().forEach(this::change);
         if (withPictures++ < WITH_PICTURES_MAX) {
             pictures(
-                    address(files.picture()),
-                    address(files.newPicture()),
-                    address(files.difference()));
+                    kept == null ? "" : address(kept.picture()),
+                    taken == null ? "" : address(taken.newPicture()),
+                    taken == null ? "" : address(taken.difference()));
         } else {
-            html.text("p", "Its pictures are in " + files.folder() + ".");
+            html.text("p", "Its pictures are in the folder of the kept pictures.");
         }
         html.close("article");
     }

@@ -74,9 +74,9 @@ record SuiteRun(LessonRun run, LanguageOption in, PrintWriter out, PrintWriter e
                         new PrintWriter(errors));
         LessonResult result;
         try {
-            result = run.play(in.read(lesson.file()).inCase(1), lesson.library(), lesson.id(), to);
+            result = run.play(in.read(lesson.file()).inCase(1), lesson, false, to);
         } catch (UserFacingException e) {
-            result = LessonResult.ofError(lesson.id(), String.valueOf(e.getMessage()));
+            result = LessonResult.ofError(lesson.id(), e);
             to.err().println(result.error());
         }
         return new Played(result, notes.toString(), errors.toString());
@@ -97,8 +97,7 @@ record SuiteRun(LessonRun run, LanguageOption in, PrintWriter out, PrintWriter e
         err.flush();
         out.printf(
                 "  %s: %s%n",
-                played.result.passed(run.factsCount()) ? "ok" : "FAILED",
-                Summary.details(List.of(played.result)));
+                played.result.passed() ? "ok" : "FAILED", Summary.details(List.of(played.result)));
         return played.result;
     }
 }

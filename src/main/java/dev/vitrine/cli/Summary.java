@@ -3,6 +3,7 @@ package dev.vitrine.cli;
 import dev.vitrine.lesson.Quantity;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -11,14 +12,19 @@ import java.util.stream.Stream;
 final class Summary {
     private Summary() {}
 
-    /// @param factsCount whether a fact that does not hold fails its lesson
-    static String count(List<LessonResult> all, boolean factsCount) {
-        long failed = all.stream().filter(each -> !each.passed(factsCount)).count();
+    static String count(Verdict verdict) {
+        List<LessonResult> all = verdict.lessons();
+        int failed = verdict.failedLessons().size();
         String lessons = Quantity.of(all.size(), "lesson");
-        return (failed == 0 ? lessons + " passed" : failed + " of " + lessons + " failed")
-                + ": "
-                + details(all)
-                + ".";
+        String leftOver =
+                Quantity.of(verdict.leftOver().size(), "folder") + " of pictures without a lesson";
+        String start =
+                verdict.passed()
+                        ? lessons + " passed: "
+                        : failed == 0
+                                ? "The suite failed: "
+                                : failed + " of " + lessons + " failed: ";
+        return start + details(all) + (verdict.leftOver().isEmpty() ? "" : ", " + leftOver) + ".";
     }
 
     /// `6 facts hold, 2 of 14 pictures differ`
@@ -28,11 +34,13 @@ final class Summary {
         long pictures = sum(all, LessonResult::pictures);
         long wrongPictures = sum(all, LessonResult::wrongPictures);
         long references = sum(all, LessonResult::references);
-        long stopped = all.stream().filter(each -> !each.stop().isEmpty()).count();
+        long untested = all.stream().filter(LessonResult::isUntested).count();
+        long stopped = all.stream().filter(each -> !each.stop().isEmpty()).count() - untested;
         long accepted = all.stream().mapToLong(LessonResult::accepted).sum();
         return Stream.of(
                         stopped == 0 ? "" : stopped + " stopped early",
-                        facts == 0 && stopped > 0
+                        untested == 0 ? "" : untested + " could not be tested",
+                        facts == 0 && stopped + untested > 0
                                 ? ""
                                 : (facts - wrongFacts)
                                         + " of "
@@ -57,19 +65,21 @@ final class Summary {
     }
 
     /// Empty if there is nothing to do.
-    static String nextStep(List<LessonResult> all) {
+    static String nextStep(Verdict verdict) {
+        List<LessonResult> all = verdict.lessons();
+        Optional<LessonResult> untested = all.stream().filter(LessonResult::isUntested).findFirst();
+        if (untested.isPresent()) {
+            return "Next: solve this problem, and run the command again: " + untested.get().error();
+        }
         String broken =
                 all.stream()
-                        .filter(each ->
-                                !each.stop().isEmpty()
-                                        || !each.wrongFacts().isEmpty()
-                                        || !each.references().isEmpty())
+                        .filter(each -> !each.playedRight())
                         .map(LessonResult::id)
                         .collect(Collectors.joining(", "));
         if (!broken.isEmpty()) {
             return "Next: correct " + broken + ", and run the command again.";
         }
-        return sum(all, LessonResult::wrongPictures) == 0
+        return verdict.passed()
                 ? ""
                 : "Next: look at the differences. If they are right, run the same command with"
                         + " --accept.";

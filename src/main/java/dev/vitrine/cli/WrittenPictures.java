@@ -3,7 +3,6 @@ package dev.vitrine.cli;
 import dev.vitrine.cluster.live.files.FileErrors;
 import dev.vitrine.support.failure.CommandException;
 import dev.vitrine.support.output.OutputKind;
-import dev.vitrine.ui.draw.Picture;
 import dev.vitrine.ui.still.Screenshot;
 
 import org.jspecify.annotations.Nullable;
@@ -46,12 +45,7 @@ final class WrittenPictures {
         PictureFiles files = new PictureFiles(folder, taken.name());
         OutputCheck.require(OutputKind.PNG, files.picture());
         PictureTextFile.write(taken.text(), files.text());
-        try {
-            Picture.write(taken.picture(), files.picture());
-        } catch (IOException e) {
-            throw new CommandException(
-                    files.picture() + " cannot be written: " + FileErrors.reason(e));
-        }
+        PictureFiles.write(taken.picture(), files.picture());
         count++;
     }
 

@@ -125,7 +125,7 @@ final class PlayTest {
                                 + " means now lost(orders) == 4, but lost(orders) is 0");
 
         Path report = folder.resolve("report.json");
-        assertThat(run("play", wrong + "", "--report", report + "")).as("as released").isZero();
+        assertThat(run("play", wrong + "", "--report", report + "")).isEqualTo(1);
         assertThat(run("play", wrong + "", "--check", "--report", report + "")).isEqualTo(1);
         assertThat(Files.readString(report)).contains("\"passed\" : false");
     }

@@ -40,6 +40,7 @@ final class VariationTest {
                 new PictureText("--language en", List.of(words), List.of(stage)),
                 null,
                 List.of(CLIENTS),
+                List.of(),
                 List.of());
     }
 
@@ -70,9 +71,9 @@ final class VariationTest {
         keep(state(4, "waits", 1), state(40, "sent again", 1));
 
         assertThat(compared(state(80, "failed", 1)).differences()).isEmpty();
-        assertThat(compared(state(80, "failed", 2)).differencesByName())
+        assertThat(compared(state(80, "failed", 2)).results().getFirst().problems())
                 .containsOnlyKeys("1.1.txt");
-        assertThat(compared(state(200, "failed", 1)).differencesByName())
+        assertThat(compared(state(200, "failed", 1)).results().getFirst().problems())
                 .containsOnlyKeys("1.1.png");
     }
 
@@ -104,6 +105,31 @@ final class VariationTest {
                 .asString()
                 .contains("leader on broker 2")
                 .doesNotContain("shop");
+    }
+
+    @Test
+    void aPicturePassesIfAnyRunMatches() {
+        Screenshot same = shot("1.1", 4, "Hello.", "Broker 3: refuses.", "Broker 4: refuses.");
+        keep(same, same);
+        KeptPictures kept =
+                compared(shot("1.1", 4, "Hello.", "Broker 4: refuses.", "Broker 3: refuses."));
+        assertThat(kept.hasDoubts()).isTrue();
+
+        kept.confirm(same);
+
+        assertThat(kept.differences()).isEmpty();
+        assertThat(folder.toFile().list()).containsExactlyInAnyOrder("1.1.png", "1.1.txt");
+    }
+
+    @Test
+    void acceptDoesNotReplaceTheUsersPicture() throws IOException {
+        keep(state(4, "waits", 1), state(4, "waits", 1));
+        Path mine = Files.copy(folder.resolve("1.1.png"), folder.resolve("1.2.png"));
+        KeptPictures kept = compared(state(4, "waits", 1), shot("1.2", 200, "New."));
+
+        assertThatThrownBy(kept::accept).hasMessageContaining("1.2.png is not a file of Vitrine's");
+
+        assertThat(mine).hasSameBinaryContentAs(folder.resolve("1.1.png"));
     }
 
     @Test

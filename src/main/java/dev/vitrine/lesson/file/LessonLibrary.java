@@ -301,6 +301,11 @@ public final class LessonLibrary {
         return OTHER_FILES.contains(FileNames.key(file));
     }
 
+    /// Whether [#files] leaves out this file because of its name.
+    public static boolean isReserved(Path file) {
+        return hasOtherMeaning(file) || SHIPPED_FILES.contains(FileNames.key(file));
+    }
+
     /// The lesson that the window shows first; empty if the folder has none.
     public Optional<Path> welcome() {
         return Optional.of(withoutCourse().folder.resolve(WELCOME)).filter(Files::isRegularFile);

@@ -52,7 +52,8 @@ final class LessonHeader extends HBox {
         this.model = model;
         progress = new StepBars(model, actions);
         getStyleClass().add(LessonStyles.HEADER);
-        title.getStyleClass().add(Styles.TITLE);
+        // More bars leave less room for the title.
+        title.getStyleClass().addAll(Styles.TITLE, LessonStyles.STEP_POSITION);
         title.setMinWidth(60);
         HBox.setHgrow(progress, Priority.ALWAYS);
         lessons.setId("to-lessons");

@@ -61,6 +61,7 @@ public final class LessonSidebar extends VBox {
         ending = new EndingPage(model, glossary, actions, true);
         checks = new ChecksBox(model);
         setId("lesson");
+        chapter.getStyleClass().add(LessonStyles.STEP_POSITION);
         getStyleClass().addAll(Styles.PANEL, PanelStyles.SEPARATE, LessonStyles.SIDEBAR);
         setMinWidth(WIDTH);
         setPrefWidth(WIDTH);

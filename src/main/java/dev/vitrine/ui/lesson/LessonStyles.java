@@ -41,6 +41,10 @@ public final class LessonStyles {
     static final String STEP = "v-step";
     static final String STEP_PAST = "v-step-past";
     static final String STEP_HERE = "v-step-here";
+
+    /// On a part that looks different after a step was inserted or removed. It has no style.
+    public static final String STEP_POSITION = "v-step-position";
+
     static final String CAUSE = "v-cause";
     static final String RIGHT = "v-right-answer";
     static final String WRONG = "v-wrong-answer";

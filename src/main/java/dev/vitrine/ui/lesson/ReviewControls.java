@@ -36,6 +36,7 @@ final class ReviewControls extends HBox {
         ReviewModel review = model.review();
         getStyleClass().add(LessonStyles.REVIEW);
         back.setId("one-step-back");
+        back.getStyleClass().add(LessonStyles.STEP_POSITION);
         back.setOnAction(event -> {
             text.requestFocus();
             actions.goBack();

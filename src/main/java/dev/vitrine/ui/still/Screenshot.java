@@ -13,14 +13,20 @@ import java.util.List;
 /// @param varying the area of the stage in pixels, if it differs from run to run; else null
 /// @param parts of the stage in pixels. If something in a part varies, the rest of it may move
 /// @param ignored the areas beside the stage that are not compared
+/// @param positional the areas that change when a step is inserted or removed elsewhere
 public record Screenshot(
         String name,
         BufferedImage picture,
         PictureText text,
         @Nullable Box varying,
         List<Box> parts,
-        List<Box> ignored) {
+        List<Box> ignored,
+        List<Box> positional) {
     public Screenshot(String name, BufferedImage picture, PictureText text, @Nullable Box varying) {
-        this(name, picture, text, varying, List.of(), List.of());
+        this(name, picture, text, varying, List.of(), List.of(), List.of());
+    }
+
+    public Screenshot withPicture(BufferedImage other) {
+        return new Screenshot(name, other, text, varying, parts, ignored, positional);
     }
 }

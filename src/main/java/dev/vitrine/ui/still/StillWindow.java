@@ -25,6 +25,7 @@ import dev.vitrine.ui.course.LessonLayout;
 import dev.vitrine.ui.course.StartOptions;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.draw.Picture;
+import dev.vitrine.ui.lesson.LessonStyles;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.run.StillRecords;
 import dev.vitrine.ui.slide.PlayedLesson;
@@ -178,15 +179,21 @@ final class StillWindow implements AutoCloseable {
                 text(),
                 stageVaries ? stageArea() : null,
                 parts(),
-                ignored(stageVaries));
+                ignored(stageVaries),
+                areasOf(Stream.of("." + LessonStyles.STEP_POSITION)));
     }
 
     /// The bars show all steps, so a new step would change each picture. A coloured phrase and the
     /// dot at a line of code take their colours from the stage, so they vary with it.
     private List<Box> ignored(boolean stageVaries) {
-        return Stream.concat(
+        return areasOf(
+                Stream.concat(
                         Stream.of(".v-step-bars"),
-                        stageVaries ? Stream.of(".v-phrase-tint", ".v-code-dot") : Stream.empty())
+                        stageVaries ? Stream.of(".v-phrase-tint", ".v-code-dot") : Stream.empty()));
+    }
+
+    private List<Box> areasOf(Stream<String> selectors) {
+        return selectors
                 .flatMap(selector -> window.scene().getRoot().lookupAll(selector).stream())
                 .filter(StillWindow::isShown)
                 .map(node -> areaOf(node).inset(-SMOOTHED_EDGE))
