@@ -18,6 +18,7 @@ import dev.vitrine.support.failure.CommandException;
 import dev.vitrine.support.failure.FailureLog;
 import dev.vitrine.support.failure.UnloadedLibrary;
 import dev.vitrine.support.failure.UserFacingException;
+import dev.vitrine.support.memory.GarbageWatch;
 import dev.vitrine.ui.SystemDescription;
 import dev.vitrine.ui.WindowLauncher;
 import dev.vitrine.ui.common.WindowPreferences;
@@ -142,6 +143,7 @@ public final class VitrineCommand implements Callable<Integer> {
                     new FailureLog(WindowPreferences.folder(), SystemDescription::line));
         }
         JarUrls.install();
+        GarbageWatch.start();
         StartCache.makeWithWindow();
         if (OperatingSystem.current() == OperatingSystem.WINDOWS) {
             WindowsConsole.useUtf8();

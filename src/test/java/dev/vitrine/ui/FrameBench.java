@@ -5,6 +5,7 @@ import dev.vitrine.cluster.recording.Recording;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.picture.gallery.DenseTraffic;
 import dev.vitrine.run.RecordedRun;
+import dev.vitrine.support.memory.GarbageWatch;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.course.StartOptions;
 import dev.vitrine.ui.model.Forms;
@@ -55,6 +56,7 @@ final class FrameBench {
     private FrameBench() {}
 
     public static void main(String[] args) throws InterruptedException {
+        GarbageWatch.start();
         String names =
                 args.length > 0 ? String.join(",", args) : System.getProperty("situations", "");
         List<String> wanted = names.isEmpty() ? SITUATIONS : List.of(names.split(","));

@@ -4,6 +4,7 @@ import dev.vitrine.cluster.live.Cluster;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.run.ClusterSetup;
+import dev.vitrine.support.memory.GarbageWatch;
 import dev.vitrine.ui.course.StartOptions;
 import dev.vitrine.ui.model.LessonModel.Phase;
 import dev.vitrine.ui.run.Session;
@@ -22,6 +23,7 @@ final class LessonsBench {
     private LessonsBench() {}
 
     public static void main(String[] args) {
+        GarbageWatch.start();
         HeadlessScreen.removeCopying();
         int count = args.length == 0 ? 10 : Integer.parseInt(args[0]);
         LessonLibrary library = new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH);

@@ -7,6 +7,7 @@ import dev.vitrine.cluster.workload.ProducerPlan;
 import dev.vitrine.engine.event.Event;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.run.RecordedRun;
+import dev.vitrine.support.memory.GarbageWatch;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.model.Forms;
 
@@ -43,6 +44,7 @@ final class LoadBench {
     }
 
     public static void main(String[] args) throws InterruptedException {
+        GarbageWatch.start();
         HeadlessScreen.removeCopying();
         List<String> words =
                 args.length == 0

@@ -7,14 +7,17 @@ import dev.vitrine.cluster.live.time.DilatableClock;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.run.player.Audience;
+import dev.vitrine.ui.Await;
 import dev.vitrine.ui.draw.HeadlessDrawing;
 import dev.vitrine.ui.slide.LiveLesson;
+import dev.vitrine.ui.theme.Theme;
 
 import javafx.application.Platform;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import java.lang.ref.WeakReference;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -53,6 +56,35 @@ final class StillLessonTest {
         }
 
         assertThat(wasPaused).containsOnly(true);
+    }
+
+    /// A suite has a window for each lesson, and the window holds the lesson's cluster.
+    @Test
+    void closedWindowAndItsLessonAreCollected() throws InterruptedException {
+        WeakReference<LiveLesson> closed = playWithPictures();
+
+        Await.until(
+                "the lesson to be collected",
+                () -> {
+                    System.gc();
+                    return closed.refersTo(null);
+                });
+    }
+
+    private static WeakReference<LiveLesson> playWithPictures() throws InterruptedException {
+        HeadlessDrawing.start();
+        LessonLibrary library = new LessonLibrary(Path.of("scenarios"), "en");
+        Lesson lesson = library.read(Path.of("scenarios", "welcome.json"));
+        LessonScreenshots.Format format = new LessonScreenshots.Format(1_280, 720, Theme.LIGHT);
+        List<Screenshot> pictures = new CopyOnWriteArrayList<>();
+        try (LiveLesson played = LiveLesson.start(lesson, lesson.timings());
+                LessonScreenshots window =
+                        new LessonScreenshots(
+                                new Audience() {}, played, library, format, pictures::add)) {
+            assertThat(played.play(window).broken()).isEmpty();
+            assertThat(pictures).isNotEmpty();
+            return new WeakReference<>(played);
+        }
     }
 
     private static boolean waitsForAResult(Thread thread) {
