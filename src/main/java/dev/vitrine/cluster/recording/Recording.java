@@ -38,7 +38,7 @@ public final class Recording implements AutoCloseable {
     public static final long ENTRIES_MAX = 50_000_000;
 
     /// Compressed bytes in memory; more are written to a temporary file.
-    public static final long MEMORY_BYTES_MAX = 8L << 20;
+    public static final long MEMORY_BYTES_MAX = 2L << 20;
 
     /// Compressed bytes in that file. Then recording ends, and [#isFull] is true.
     public static final long DISK_BYTES_MAX = 2L << 30;
