@@ -62,7 +62,7 @@ import java.util.concurrent.TimeUnit;
 ///
 /// Kafka's clients read the time from one object, but their public constructors always use the
 /// system's clock. The constructors behind them, made for Kafka's own tests, accept any clock and
-/// are called here by reflection. Everything else in the clients is unchanged.
+/// are called here by reflection. Apart from [BatchHold], the clients are unchanged.
 final class ClockedClients {
     /// Maximum requests in flight per broker, as in Kafka's public constructors.
     private static final int CONSUMER_REQUESTS_MAX = 100;
@@ -440,6 +440,14 @@ final class ClockedClients {
             Field field = open(of.getDeclaredField(name));
             return call(() -> field.get(owner));
         } catch (NoSuchFieldException e) {
+            throw changed(of);
+        }
+    }
+
+    static void setField(Class<?> of, String name, Object owner, Object value) {
+        try {
+            open(of.getDeclaredField(name)).set(owner, value);
+        } catch (NoSuchFieldException | IllegalAccessException e) {
             throw changed(of);
         }
     }

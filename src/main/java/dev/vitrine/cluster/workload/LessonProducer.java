@@ -74,6 +74,7 @@ public final class LessonProducer {
     private final ClientMetadataReporter belief;
     private final ProducerTransactions transactions;
     private final ProducerBatches batches;
+    private final BatchHold hold;
     private final NewestRecords newest = new NewestRecords();
     private volatile boolean crashing;
 
@@ -140,6 +141,7 @@ public final class LessonProducer {
             throw ClientSettings.rejected("producer", plan.name(), e);
         }
         this.batches = new ProducerBatches(kafka, plan.topic());
+        this.hold = new BatchHold(kafka);
         this.transactions = new ProducerTransactions(plan, kafka, ledger, this::wake);
         this.thread = ClusterTime.newThread("producer-" + plan.name(), this::run);
     }
@@ -394,7 +396,11 @@ public final class LessonProducer {
                 if (due < 0) {
                     break;
                 }
-                send(due);
+                try {
+                    send(due);
+                } finally {
+                    hold.release();
+                }
                 reportMetadata();
                 Ledger.Produced now = ledger.produced(plan.name());
                 boolean hasProgressed = !now.equals(reported) || isPaused() != isReportedPaused;
@@ -564,6 +570,8 @@ public final class LessonProducer {
             piles.add(new PendingRecords(topic, PendingRecords.UNKNOWN, 1, sentAtMs));
             emit(ledger.produced(plan.name()), List.of(), piles);
         }
+        boolean hasNext = order.records() > 1;
+        hold.before(sent, hasNext);
         try {
             kafka.send(
                     sent,
@@ -575,6 +583,9 @@ public final class LessonProducer {
                     });
         } catch (IllegalStateException | KafkaException e) {
             ledger.failed(id, nameOf(e));
+        }
+        if (!hasNext) {
+            hold.release();
         }
     }
 
