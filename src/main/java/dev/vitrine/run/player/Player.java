@@ -453,8 +453,14 @@ public final class Player implements AutoCloseable {
         if (!whileActing.equals(first.references(begun, begun))) {
             refer(whileActing, audience);
         }
+        int firstResult = results.size();
         actAndCheck(begun, audience);
-        if (question != null && asked != null && !repairs.hasGivenUp() && !observer.isMeasuring()) {
+        // After a false fact, the state could make a wrong answer look right.
+        boolean canJudge =
+                results.stream().skip(firstResult).allMatch(FactResult::holds)
+                        && !repairs.hasGivenUp()
+                        && !observer.isMeasuring();
+        if (question != null && asked != null && canJudge) {
             AnswerResult result = verdict(asked, answer, audience);
             if (result != null) {
                 answers.put(number, AnswerChecker.text(question, result.right()));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.vitrine.cluster.live.EventHub;
 import dev.vitrine.lesson.Action;
+import dev.vitrine.lesson.AnswerResult;
 import dev.vitrine.lesson.FactResult;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Outcome;
@@ -63,6 +64,32 @@ final class PlayerTest {
 
         assertThat(outcome.broken()).isEmpty();
         assertThat(outcome.wrong()).isEmpty();
+    }
+
+    @Test
+    void questionOfAStepWithAFalseFactGetsNoVerdict() throws Exception {
+        Lesson lesson =
+                lesson(
+                        """
+                        { "ask": { "question": "How many fail?", "number": "failed(shop)" },
+                          "expect": [{ "fact": "One fails.", "now": "failed(shop) == 1" }] },
+                        { "ask": { "question": "And now?", "number": "failed(shop)" },
+                          "expect": [{ "fact": "None fails.", "now": "failed(shop) == 0" }] }
+                        """);
+        List<String> judged = new ArrayList<>();
+        Audience audience =
+                new Audience() {
+                    @Override
+                    public void onVerdict(AnswerResult verdict) {
+                        judged.add(verdict.question().text());
+                    }
+                };
+        try (Player player =
+                Player.open(lesson, TimingPreset.CLASSROOM, new EventHub(), config -> config)) {
+            assertThat(player.play(audience).answers()).containsOnlyKeys("1.2");
+        }
+
+        assertThat(judged).containsExactly("And now?");
     }
 
     /// A condition often has the answer to the step's question.
