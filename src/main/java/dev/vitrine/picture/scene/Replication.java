@@ -167,7 +167,7 @@ public record Replication(StageScene scene, PartitionView partition) {
                         && partition.replicas().stream()
                                 .anyMatch(node ->
                                         scene.isUp(node) && !partition.elr().contains(node));
-        return waits ? partition.elr() : List.of();
+        return waits ? partition.elr().stream().sorted().toList() : List.of();
     }
 
     /// Whether a text refers to a sign of a broker's replica.

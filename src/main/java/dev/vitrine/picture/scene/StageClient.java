@@ -9,6 +9,7 @@ import dev.vitrine.model.projection.snapshot.Subject;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -61,7 +62,11 @@ public record StageClient(
             Set<@Nullable MemberView> listed = new HashSet<>();
             clients.forEach(client -> listed.add(client.member()));
             for (GroupView group : scene.groups()) {
-                for (MemberView member : group.members()) {
+                // Members join in any order.
+                for (MemberView member :
+                        group.members().stream()
+                                .sorted(Comparator.comparing(MemberView::clientId))
+                                .toList()) {
                     if (!listed.contains(member)) {
                         String name = member.clientId();
                         ClientView view = scene.snapshot().client(name);

@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -359,7 +360,10 @@ final class ClusterObserver implements AutoCloseable {
 
     /// Delivers the frame of a client that has been held longest.
     private void deliverOne(FrameTraffic traffic) {
-        for (FrameTraffic.Held each : traffic.heldByFaults()) {
+        for (FrameTraffic.Held each :
+                traffic.heldByFaults().stream()
+                        .sorted(Comparator.comparingLong(FrameTraffic.Held::frame))
+                        .toList()) {
             if (each.asker().isClient() && traffic.first(each) == null) {
                 try {
                     cluster.apply(new Fault.DeliverFrame(each.frame())).join();

@@ -74,7 +74,7 @@ public final class DeliveriesFold implements Copyable {
         Producer producer = producer(event.clientId(), RequestApi.of(event.api()));
         if (producer != null) {
             producer.batching.requested(event);
-            producer.requested(event.node(), event.connection(), about);
+            producer.requested(event.node(), event.connection(), about.stream().sorted().toList());
         }
     }
 
@@ -377,7 +377,7 @@ public final class DeliveriesFold implements Copyable {
                 }
                 made =
                         new Delivery(
-                                List.copyOf(attempts),
+                                AttemptOrder.of(attempts),
                                 Math.max(0, sent - before),
                                 List.copyOf(first),
                                 List.copyOf(newest.values()),

@@ -9,8 +9,8 @@ import java.util.List;
 /// What became of the newest send of a producer of the app. A send begins when the producer gets
 /// records while none is pending. Its result stays until the next send.
 ///
-/// @param attempts oldest first. For each broker there is at most one that ended without an answer,
-///   and one other
+/// @param attempts those for one partition or broker oldest first, the others in a fixed order. For
+///   each broker there is at most one that ended without an answer, and one other
 /// @param records how many the send has. After a failure: those that were pending then, and all
 ///   later ones
 /// @param first the first of these records, as many as are known

@@ -6,6 +6,7 @@ import dev.vitrine.model.fault.Links;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.Comparator;
 import java.util.List;
 
 /// The pace of time, and the frames that wait in transit.
@@ -102,7 +103,8 @@ public record FrameTraffic(
         return waiting.stream().filter(Held::isHeld).count();
     }
 
-    /// The frames that a fault holds. While the time stands still, all others are held, too.
+    /// The frames that a fault holds. While the time stands still, all others are held, too. They
+    /// are sorted by their ends and their API, because they arrive in any order.
     public List<Held> heldByFaults() {
         return waiting.stream()
                 .filter(each ->
@@ -113,6 +115,11 @@ public record FrameTraffic(
                                         each.asked(),
                                         each.toController(),
                                         each.isAnswer()))
+                .sorted(
+                        Comparator.comparing(Held::client)
+                                .thenComparingInt(Held::from)
+                                .thenComparingInt(Held::to)
+                                .thenComparingInt(Held::apiKey))
                 .toList();
     }
 

@@ -32,6 +32,15 @@ public record Throttling(
     /// @param cause the number of the [ClusterChange] that set the limit
     public record Follower(Event.ReplicationThrottled last, long cause) {}
 
+    /// The [#clients] by name and broker, because brokers throttle in any order.
+    public List<Client> sortedClients() {
+        return clients.stream()
+                .sorted(
+                        Comparator.comparing((Client each) -> each.last.clientId())
+                                .thenComparingInt(each -> each.last.node()))
+                .toList();
+    }
+
     public Stream<Client> of(String client) {
         return clients.stream().filter(each -> each.last.clientId().equals(client));
     }

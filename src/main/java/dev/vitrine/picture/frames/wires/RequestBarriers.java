@@ -108,7 +108,7 @@ public record RequestBarriers(
                 barriers.add(held(ends, RequestApi.of(frame.apiKey())));
             }
         }
-        for (Throttling.Client each : scene.snapshot().throttling().clients()) {
+        for (Throttling.Client each : scene.snapshot().throttling().sortedClients()) {
             Ends ends = new Ends(each.last().clientId(), each.last().node());
             if (each.isPausing() && each.isOf(QuotaKey.CONSUMER_BYTE_RATE) && drawn.add(ends)) {
                 String text =

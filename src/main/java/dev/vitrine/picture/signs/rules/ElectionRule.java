@@ -140,7 +140,10 @@ final class ElectionRule implements SignRule {
     private static void withoutMajority(ShownReplica replica, Notes notes) {
         PartitionView partition = replica.partition();
         List<Integer> down =
-                partition.isr().stream().filter(node -> !notes.scene().isUp(node)).toList();
+                partition.isr().stream()
+                        .filter(node -> !notes.scene().isUp(node))
+                        .sorted()
+                        .toList();
         if (!replica.isUp()) {
             notes.add(
                     replica.note(

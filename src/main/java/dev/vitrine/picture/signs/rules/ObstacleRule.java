@@ -56,7 +56,7 @@ final class ObstacleRule {
             held(client, notes);
         } else {
             exchange(own.getLast(), notes::add, notes);
-            // What happened at the brokers before.
+            // Earlier tries, and the answers of other leaders.
             own.subList(0, own.size() - 1)
                     .forEach(each -> exchange(each, notes::addIfReferenced, notes));
         }
