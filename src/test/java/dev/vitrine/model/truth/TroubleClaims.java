@@ -126,6 +126,11 @@ final class TroubleClaims {
                                     id ->
                                             id.isr().size() == it.number(1)
                                                     && id.replicas().size() == it.number(2)));
+            claims.add(
+                    "finding " + kind,
+                    "Some replicas of (.*) are not in sync",
+                    (it, truth) ->
+                            each(it, 1, truth, id -> id.isr().size() < id.replicas().size()));
         }
         claims.add(
                 "finding NO_COORDINATOR",

@@ -51,26 +51,11 @@ record ClusterTroubles(Snapshot now, Waits waits) {
                                 .map(this::noLeader),
                         affected(this::isLed, waits.partitions()::ofFollowers)
                                 .map(this::followerDown),
-                        now.partitionsOfUsers().stream()
-                                .filter(each -> isLed(each) && each.isUnderReplicated())
-                                .collect(
-                                        Collectors.groupingBy(
-                                                each ->
-                                                        List.of(
-                                                                each.isr().size(),
-                                                                each.replicas().size(),
-                                                                SettingsFold.minInSyncOf(
-                                                                        now, each)),
-                                                LinkedHashMap::new,
-                                                Collectors.toList()))
-                                .values()
-                                .stream()
-                                .flatMap(alike ->
-                                        Affected.of(
-                                                now,
-                                                alike.stream(),
-                                                waits.partitions()::whyOutOfSync))
-                                .flatMap(each -> outOfSync(each).stream()),
+                        tooFewInSync(),
+                        affected(
+                                        each -> lacksReplicas(each) && !hasTooFew(each),
+                                        waits.partitions()::whyOutOfSync)
+                                .flatMap(each -> fewerInSync(each).stream()),
                         now.groups().stream().flatMap(group -> noCoordinator(group).stream()))
                 .flatMap(each -> each);
     }
@@ -155,26 +140,55 @@ record ClusterTroubles(Snapshot now, Waits waits) {
                                 "A follower does not copy them, but it still counts as in sync."));
     }
 
+    private boolean lacksReplicas(PartitionView partition) {
+        return isLed(partition) && partition.isUnderReplicated();
+    }
+
+    private boolean hasTooFew(PartitionView partition) {
+        return partition.isr().size() < SettingsFold.minInSyncOf(now, partition);
+    }
+
+    /// Its second line has `min.insync.replicas`, so each value is a trouble of its own.
+    private Stream<Trouble> tooFewInSync() {
+        return now.partitionsOfUsers().stream()
+                .filter(each -> lacksReplicas(each) && hasTooFew(each))
+                .collect(
+                        Collectors.groupingBy(
+                                each -> SettingsFold.minInSyncOf(now, each),
+                                LinkedHashMap::new,
+                                Collectors.toList()))
+                .values()
+                .stream()
+                .flatMap(
+                        alike -> Affected.of(now, alike.stream(), waits.partitions()::whyOutOfSync))
+                .map(them ->
+                        them.trouble(Kind.TOO_FEW_IN_SYNC, outOfSync(them))
+                                .explained(
+                                        SettingsFold.MIN_INSYNC_REPLICAS,
+                                        Message.of(
+                                                "Records with acks=all need %s"
+                                                        + " (min.insync.replicas).",
+                                                SettingsFold.minInSyncOf(now, them.first()))));
+    }
+
     /// A follower that only catches up is no trouble while enough others are in sync.
-    private Optional<Trouble> outOfSync(Affected them) {
-        int inSync = them.first().isr().size();
-        int needed = SettingsFold.minInSyncOf(now, them.first());
-        Message harm =
-                Message.of(
-                        "Only %s of %s replicas of %s {1$is|are} in sync",
-                        inSync, them.first().replicas().size(), them.names(now));
-        if (inSync < needed) {
-            return Optional.of(
-                    them.trouble(Kind.TOO_FEW_IN_SYNC, harm)
-                            .explained(
-                                    SettingsFold.MIN_INSYNC_REPLICAS,
-                                    Message.of(
-                                            "Records with acks=all need %s (min.insync.replicas).",
-                                            needed)));
-        }
+    private Optional<Trouble> fewerInSync(Affected them) {
         return them.cause() == null
                 ? Optional.empty()
-                : Optional.of(them.trouble(Kind.FEWER_IN_SYNC, harm));
+                : Optional.of(them.trouble(Kind.FEWER_IN_SYNC, outOfSync(them)));
+    }
+
+    /// The sentence has numbers only if they are true of all partitions.
+    private Message outOfSync(Affected them) {
+        int inSync = them.first().isr().size();
+        int replicas = them.first().replicas().size();
+        return them.partitions().stream()
+                        .allMatch(each ->
+                                each.isr().size() == inSync && each.replicas().size() == replicas)
+                ? Message.of(
+                        "Only %s of %s replicas of %s {1$is|are} in sync",
+                        inSync, replicas, them.names(now))
+                : Message.of("Some replicas of %s are not in sync", them.names(now));
     }
 
     private Optional<Trouble> noCoordinator(GroupView group) {

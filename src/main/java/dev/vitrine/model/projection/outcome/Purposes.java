@@ -243,7 +243,7 @@ record Purposes(LastAction action, Snapshot now) {
             differences.add(
                     Message.of("%s {partition has|partitions have} another leader.", moved));
         }
-        differences.add(Message.of("The counts in the top bar start at zero."));
+        differences.add(Message.of("The time bar starts at zero."));
         return new Outcome(
                 Kind.CLUSTER_BACK,
                 Message.of("Your cluster is back."),

@@ -10,6 +10,7 @@ import dev.vitrine.model.projection.snapshot.OffsetsTopic;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
+import java.util.Map;
 
 /// Broker 1 leads orders-0, which needs three in-sync replicas.
 final class BrokerLookAlikesTest extends ScriptedPrograms {
@@ -74,6 +75,27 @@ final class BrokerLookAlikesTest extends ScriptedPrograms {
 
         cut(1, 3);
         assertThat(said(Kind.FEWER_IN_SYNC)).contains("because broker 1 is cut off");
+    }
+
+    @Test
+    void oneSentenceNamesAllPartitionsThatLackAFollower() {
+        emit(new Event.ConfigChanged(1, now, "topic orders", "min.insync.replicas", "2"));
+        emit(new Event.TopicCreated(1, now, "bills", "id2", Map.of()));
+        partition("bills", 0, ALL, 1, 0, Reason.NONE);
+        kill(3);
+        fence(3);
+        partition(List.of(1, 2), 1, 0, Reason.NONE);
+        partition("bills", 0, List.of(1, 2), 1, 0, Reason.NONE);
+        assertThat(said(Kind.FEWER_IN_SYNC))
+                .hasLineCount(1)
+                .contains("Only 2 of 3 replicas of ", "orders-0", "bills-0", "broker 3 is down");
+
+        emit(new Event.TopicCreated(1, now, "heads", "id3", Map.of()));
+        emit(new Event.PartitionChanged(1, now, "heads", 0, List.of(1, 3), List.of(1), 1, 0, 1));
+        applied(Reason.NONE);
+        assertThat(said(Kind.FEWER_IN_SYNC))
+                .hasLineCount(1)
+                .contains("Some replicas of ", "orders-0", "bills-0", "heads-0");
     }
 
     @Test

@@ -236,7 +236,7 @@ final class NewsTest extends EventsByHand {
                 .containsExactly(
                         "Your cluster is back.",
                         "Broker 1 runs again. All faults have ended. 1 partition has another"
-                                + " leader. The counts in the top bar start at zero.");
+                                + " leader. The time bar starts at zero.");
         assertThat(new NewsFeed().of(projector.snapshot()))
                 .noneMatch(each -> each.text().toString().contains("Old"));
     }
