@@ -12,7 +12,14 @@ import java.util.zip.ZipInputStream;
 public final class Released {
     /// The commits, oldest first. Each has a folder.
     public static final List<String> VERSIONS =
-            List.of("b2f4017", "29b7f2f5", "4dede6e0", "fd9cc765", "f9d43900", "d68d7dee");
+            List.of(
+                    "b2f4017",
+                    "29b7f2f5",
+                    "4dede6e0",
+                    "fd9cc765",
+                    "f9d43900",
+                    "d68d7dee",
+                    "de1588d1");
 
     private Released() {}
 

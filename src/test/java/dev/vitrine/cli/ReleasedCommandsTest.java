@@ -52,7 +52,7 @@ final class ReleasedCommandsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"4dede6e0", "fd9cc765", "f9d43900", "d68d7dee"})
+    @ValueSource(strings = {"4dede6e0", "fd9cc765", "f9d43900", "d68d7dee", "de1588d1"})
     void recordingHasAllItsEvents(String version) throws IOException {
         Path events = folder.resolve("events.jsonl");
 
@@ -83,6 +83,17 @@ final class ReleasedCommandsTest {
                 .contains("Answers of 1 student")
                 .containsPattern("why-kafka.*\\R\\s*1\\.3 +1 of 1");
         assertThat(AnswerSheet.read(file).finished()).containsExactly("break-two-leaders");
+    }
+
+    @Test
+    void aHandInHasBothPuzzlesAndNoLesson() {
+        Path file = Released.file("de1588d1/answers.json");
+
+        assertThat(run("answers", file))
+                .contains("Answers of 1 student")
+                .containsPattern("why-kafka.*\\R\\s*1\\.2 +1 of 1");
+        assertThat(AnswerSheet.read(file).finished())
+                .containsExactly("break-stopped-reader", "break-two-leaders");
     }
 
     @Test

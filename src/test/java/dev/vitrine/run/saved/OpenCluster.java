@@ -11,11 +11,18 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -91,6 +98,51 @@ final class OpenCluster implements AutoCloseable {
             }
         }
         return all;
+    }
+
+    /// The offsets that `read_committed` gets from the first partition of a topic.
+    ///
+    /// @param end its last stable offset
+    List<Long> committedOffsets(String topic, long end) {
+        Map<String, Object> settings = new HashMap<>(client());
+        settings.put("isolation.level", "read_committed");
+        TopicPartition id = new TopicPartition(topic, 0);
+        List<Long> committed = new ArrayList<>();
+        try (var consumer =
+                new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+            consumer.assign(List.of(id));
+            consumer.seekToBeginning(List.of(id));
+            assertThat(consumer.endOffsets(List.of(id))).containsEntry(id, end);
+            while (consumer.position(id) < end) {
+                consumer.poll(PATIENCE).forEach(each -> committed.add(each.offset()));
+            }
+        }
+        return committed;
+    }
+
+    /// Counts the records in the first segments of partitions on broker 1.
+    Map<String, Integer> recordsByCompression(String... partitions) throws IOException {
+        Map<String, Integer> counts = new HashMap<>();
+        for (String partition : partitions) {
+            Path log = kept.data().resolve("node-1/" + partition, "0".repeat(20) + ".log");
+            for (var batch :
+                    MemoryRecords.readableRecords(ByteBuffer.wrap(Files.readAllBytes(log)))
+                            .batches()) {
+                batch.forEach(_ -> counts.merge(batch.compressionType().name, 1, Integer::sum));
+            }
+        }
+        return counts;
+    }
+
+    /// Each as `key=value`, or as its key if it has no value.
+    static List<String> headers(ConsumerRecord<?, ?> record) {
+        return Stream.of(record.headers().toArray()).map(OpenCluster::text).toList();
+    }
+
+    private static String text(Header header) {
+        return header.value() == null
+                ? header.key()
+                : header.key() + "=" + new String(header.value(), StandardCharsets.UTF_8);
     }
 
     Map<String, Long> commits(String group) throws Exception {

@@ -12,18 +12,14 @@ import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.TransactionDescription;
 import org.apache.kafka.clients.admin.TransactionState;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.ConfigResource.Type;
-import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.quota.ClientQuotaFilter;
-import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -32,18 +28,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 
 /// The cluster that d68d7dee saved while broker 3 was dead, a month later.
 @Tag("slow")
@@ -113,43 +103,15 @@ final class ReleasedClusterTest {
     void recordsKeepTheirHeadersAndTheirCompression() throws Exception {
         assertThat(of("heads")).map(ConsumerRecord::partition).hasSize(20).containsOnly(0, 1);
         for (var record : of("heads")) {
-            assertThat(Stream.of(record.headers().toArray()).map(ReleasedClusterTest::text))
-                    .containsExactly("a=1", "a=2", "none", "ü=☃");
+            assertThat(OpenCluster.headers(record)).containsExactly("a=1", "a=2", "none", "ü=☃");
         }
-        Map<String, Integer> counts = new HashMap<>();
-        for (String partition : List.of("heads-0", "heads-1")) {
-            Path log = open.kept.data().resolve("node-1/" + partition, "0".repeat(20) + ".log");
-            for (var batch :
-                    MemoryRecords.readableRecords(ByteBuffer.wrap(Files.readAllBytes(log)))
-                            .batches()) {
-                batch.forEach(_ -> counts.merge(batch.compressionType().name, 1, Integer::sum));
-            }
-        }
-        assertThat(counts)
+        assertThat(open.recordsByCompression("heads-0", "heads-1"))
                 .isEqualTo(Map.of("none", 4, "gzip", 4, "lz4", 4, "zstd", 4, "snappy", 4));
-    }
-
-    private static String text(Header header) {
-        return header.value() == null
-                ? header.key()
-                : header.key() + "=" + new String(header.value(), StandardCharsets.UTF_8);
     }
 
     @Test
     void transactionsKeepTheirOutcome() {
-        Map<String, Object> settings = new HashMap<>(open.client());
-        settings.put("isolation.level", "read_committed");
-        TopicPartition txn = new TopicPartition("txn", 0);
-        List<Long> committed = new ArrayList<>();
-        try (var consumer =
-                new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
-            consumer.assign(List.of(txn));
-            consumer.seekToBeginning(List.of(txn));
-            assertThat(consumer.endOffsets(List.of(txn))).containsEntry(txn, 18L);
-            while (consumer.position(txn) < 18) {
-                consumer.poll(OpenCluster.PATIENCE).forEach(each -> committed.add(each.offset()));
-            }
-        }
+        List<Long> committed = open.committedOffsets("txn", 18);
 
         assertThat(committed).containsExactly(0L, 1L, 2L, 3L, 4L, 12L, 13L, 14L, 15L, 16L);
         assertThat(of("txn"))

@@ -160,6 +160,27 @@ final class WindowPreferencesTest {
     }
 
     @Test
+    void aReleasedFileHasBothHalvesOfItsPuzzles() throws IOException {
+        Path released = Released.file("de1588d1/window.properties");
+        Path file = Files.copy(released, folder.resolve("window.properties"));
+        StudentWork work = WindowPreferences.in(file).work();
+
+        assertThat(work.progress("why-kafka")).isEqualTo(new Progress(1, 3, false, 3, 6));
+        assertThat(work.progress("first-record")).isEqualTo(new Progress(1, 2, false, 1, 8));
+        assertThat(work.progress("cut-off-leader")).isEqualTo(new Progress(1, 1, false, 1, 5));
+        assertThat(work.progress("break-two-leaders").done()).isTrue();
+        assertThat(work.progress("break-stopped-reader")).isEqualTo(Progress.GOAL_REACHED);
+        assertThat(work.answers())
+                .singleElement()
+                .returns("why-kafka", AnswerSheet.Entry::lesson)
+                .returns("1.2", AnswerSheet.Entry::step)
+                .returns(2, AnswerSheet.Entry::choice)
+                .returns(true, AnswerSheet.Entry::isRight);
+        assertThat(work.name()).isEqualTo("Student");
+        assertThat(work.isProgressChecked()).isTrue();
+    }
+
+    @Test
     void keepsTheLayoutThatTheWindowWasLeftIn() {
         Path file = folder.resolve("window.properties");
         WindowPreferences preferences = WindowPreferences.in(file);
