@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vitrine.Released;
 import dev.vitrine.Sweep;
 import dev.vitrine.cluster.clients.LiveCluster;
+import dev.vitrine.cluster.workload.Workload;
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.model.projection.snapshot.Snapshot;
+import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.run.ClusterSetup;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.course.StartOptions;
+import dev.vitrine.ui.model.Catalogue.Progress;
 
 import javafx.scene.control.Label;
 
@@ -19,6 +23,9 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /// What the window can open with, besides a new cluster and a lesson.
 @Tag("slow")
@@ -107,6 +114,64 @@ final class OpeningTest {
                     () ->
                             says(open, "#news-text", "Your cluster is back.")
                                     && says(open, "#news-more", "Broker 3 runs again."));
+        }
+    }
+
+    /// The preferred leaders of `orders` are three brokers, so elections alone do not suffice.
+    @Test
+    void aSavedClusterGetsItsLeadersAndItsClientsBack() {
+        StartOptions options =
+                StartOptions.ofRun(Released.file("de1588d1/my.vitrine-cluster"))
+                        .with(ClusterSetup.DEFAULT.withPort(0));
+        try (OpenWindow open =
+                OpenWindow.with(
+                        options,
+                        WindowPreferences.in(folder.resolve("window.properties")),
+                        LESSONS)) {
+            Await.until("the cluster", () -> open.window().session() != null);
+            Workload clients = open.session().run().workload();
+            Await.until(
+                    "the clients",
+                    () ->
+                            Set.copyOf(clients.clients()).equals(Set.of("shop", "cook1", "cook2"))
+                                    && clients.isPaused("shop"));
+            Map<String, Integer> stored =
+                    Map.of("bills-0", 3, "heads-0", 2, "orders-0", 2, "orders-1", 2, "orders-2", 2);
+
+            Await.until("the leaders", () -> leaders(open.window().shown()).equals(stored));
+            Await.until("the sentence", () -> says(open, "#news-text", "Your cluster is back."));
+
+            assertThat(clients.producer("shop").plan().recordsPerSecond()).isEqualTo(1);
+            assertThat(clients.administrator().replicas())
+                    .filteredOn(each -> each.topic().equals("orders"))
+                    .map(each -> each.brokers().getFirst())
+                    .containsExactlyInAnyOrder(1, 2, 3);
+        }
+    }
+
+    private static Map<String, Integer> leaders(Snapshot now) {
+        return now.partitionsOfUsers().stream()
+                .collect(Collectors.toMap(each -> each.id().toString(), PartitionView::leader));
+    }
+
+    @Test
+    void releasedSettingsKeepTheirProgressInTheWindow() throws IOException {
+        Path file = folder.resolve("window.properties");
+        Files.copy(Released.file("de1588d1/window.properties"), file);
+        WindowPreferences preferences = WindowPreferences.in(file);
+        StartOptions options = StartOptions.ofWelcome().onPort(0);
+        try (OpenWindow open = OpenWindow.with(options, preferences, LESSONS)) {
+            Fx.on(() -> {
+                open.window().course().show();
+                return true;
+            });
+            Await.until("the list of lessons", () -> says(open, "#course-progress", " done"));
+
+            assertThat(Fx.on(() -> ((Label) open.node("#course-progress")).getText()))
+                    .matches("1 of \\d+ done");
+            assertThat(preferences.work().progress("why-kafka"))
+                    .isEqualTo(new Progress(1, 3, false, 3, 6));
+            assertThat(preferences.work().answers()).hasSize(1);
         }
     }
 

@@ -523,7 +523,7 @@ public final class Administrator implements AutoCloseable {
         return others.isEmpty() ? all : others;
     }
 
-    private synchronized Admin admin() {
+    synchronized Admin admin() {
         if (closed) {
             throw new WorkloadException("the cluster is closed");
         }
@@ -535,7 +535,7 @@ public final class Administrator implements AutoCloseable {
         return open;
     }
 
-    private <T> T answer(String trouble, KafkaFuture<T> asked) {
+    <T> T answer(String trouble, KafkaFuture<T> asked) {
         long endMs = time.milliseconds() + ANSWER_MS_MAX;
         try {
             while (true) {

@@ -128,7 +128,7 @@ final class PlanFile {
         return all;
     }
 
-    /// Older files have none. It only decides a sentence.
+    /// Older files have none. It only decides a sentence and the leaders.
     private static Event.LastRun lastRun(JsonNode json) {
         Map<String, Integer> leaders = new TreeMap<>();
         json.path("leaders")

@@ -11,6 +11,7 @@ import dev.vitrine.run.saved.KeptCluster;
 import dev.vitrine.run.saved.KeptClusters;
 import dev.vitrine.run.saved.Ordinals;
 import dev.vitrine.run.saved.StoredCluster;
+import dev.vitrine.run.saved.StoredLeaders;
 import dev.vitrine.ui.run.Session;
 
 import org.jspecify.annotations.Nullable;
@@ -58,6 +59,7 @@ record FreePlayStart(ClusterSetup setup) {
                     ClusterPlan plan = folder.plan();
                     Session started = open(plan.config(), plan, folder, hub);
                     started.setNotKept(stored.whyNotKept());
+                    started.setLeaders(new StoredLeaders(plan.lastRun().leaders()));
                     Ordinals ordinals = plan.ordinals();
                     if (!ordinals.equals(Ordinals.NONE)) {
                         hub.publish(

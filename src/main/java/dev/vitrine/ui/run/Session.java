@@ -27,6 +27,7 @@ import dev.vitrine.run.player.Player;
 import dev.vitrine.run.player.RightSide;
 import dev.vitrine.run.saved.ClusterPlan;
 import dev.vitrine.run.saved.KeptCluster;
+import dev.vitrine.run.saved.StoredLeaders;
 import dev.vitrine.ui.model.Forms;
 
 import org.apache.kafka.common.errors.InterruptException;
@@ -65,6 +66,9 @@ public final class Session implements AutoCloseable {
     private volatile boolean replaying;
     private volatile @Nullable ClusterPlan plan;
     private @Nullable KeptCluster kept;
+
+    /// Null unless the cluster is continued.
+    private volatile @Nullable StoredLeaders leaders;
 
     /// Why Vitrine does not keep this cluster of free play; empty if it does, or is not meant to.
     private volatile String whyNotKept = "";
@@ -290,6 +294,11 @@ public final class Session implements AutoCloseable {
         inBackground(() -> plays.play(audience), failed);
     }
 
+    /// Lets [#fill] give a continued cluster its leaders back.
+    public void setLeaders(StoredLeaders stored) {
+        leaders = stored;
+    }
+
     /// Waits in the background until the cluster of free play is ready, and fills it.
     ///
     /// @param first they create topics and start clients, and do not count as the user's
@@ -300,7 +309,17 @@ public final class Session implements AutoCloseable {
                 () -> {
                     try {
                         awaitReady();
-                        first.forEach(action -> run.executor().execute(action, true).join());
+                        // Settings come first. They restart brokers, which moves leaders.
+                        first.stream()
+                                .takeWhile(Action.Configure.class::isInstance)
+                                .forEach(this::performScripted);
+                        StoredLeaders stored = leaders;
+                        if (stored != null) {
+                            stored.restoreIn(run);
+                        }
+                        first.stream()
+                                .dropWhile(Action.Configure.class::isInstance)
+                                .forEach(this::performScripted);
                     } catch (ClusterException | WorkloadException | InterruptException e) {
                         if (!Thread.interrupted()) {
                             notReady.accept(String.valueOf(e.getMessage()));
@@ -308,6 +327,10 @@ public final class Session implements AutoCloseable {
                     }
                 },
                 failed);
+    }
+
+    private void performScripted(Action action) {
+        run.executor().execute(action, true).join();
     }
 
     private synchronized void inBackground(SessionThread.Task task, Consumer<Throwable> failed) {
