@@ -8,6 +8,7 @@ import dev.vitrine.classroom.handin.HandIns.HandIn;
 import dev.vitrine.classroom.handin.QuestionTally;
 import dev.vitrine.classroom.handin.SchoolClass;
 import dev.vitrine.classroom.handin.Student;
+import dev.vitrine.cli.output.OutputCheck;
 import dev.vitrine.cluster.live.files.FileErrors;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Quantity;

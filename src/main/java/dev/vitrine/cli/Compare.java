@@ -2,6 +2,7 @@ package dev.vitrine.cli;
 
 import dev.vitrine.classroom.compare.Comparison;
 import dev.vitrine.classroom.compare.ComparisonTable;
+import dev.vitrine.cli.output.OutputCheck;
 import dev.vitrine.cluster.workload.WorkloadException;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.LessonSettings;

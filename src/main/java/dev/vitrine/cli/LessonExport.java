@@ -1,5 +1,6 @@
 package dev.vitrine.cli;
 
+import dev.vitrine.cli.output.OutputCheck;
 import dev.vitrine.lesson.FactResult;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Outcome;

@@ -1,5 +1,6 @@
 package dev.vitrine.cli;
 
+import dev.vitrine.cli.pictures.ComparedPicture;
 import dev.vitrine.lesson.FactResult;
 import dev.vitrine.lesson.Outcome;
 import dev.vitrine.support.failure.CommandException;

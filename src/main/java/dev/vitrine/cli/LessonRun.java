@@ -1,5 +1,8 @@
 package dev.vitrine.cli;
 
+import dev.vitrine.cli.pictures.KeptPictures;
+import dev.vitrine.cli.pictures.Variation;
+import dev.vitrine.cli.pictures.WrittenPictures;
 import dev.vitrine.cluster.live.EventHub;
 import dev.vitrine.lesson.FactResult;
 import dev.vitrine.lesson.Lesson;

@@ -4,6 +4,9 @@ import com.github.difflib.DiffUtils;
 import com.github.difflib.patch.AbstractDelta;
 import com.github.difflib.patch.DeltaType;
 
+import dev.vitrine.cli.pictures.ComparedPicture;
+import dev.vitrine.cli.pictures.LineDifference;
+import dev.vitrine.cli.pictures.PictureFiles;
 import dev.vitrine.cluster.live.files.RetriedFiles;
 import dev.vitrine.lesson.FactResult;
 import dev.vitrine.support.output.OutputKind;

@@ -4,6 +4,7 @@ import dev.vitrine.classroom.exercise.ExerciseReport;
 import dev.vitrine.classroom.exercise.ExerciseRun;
 import dev.vitrine.classroom.exercise.ProgramCommand;
 import dev.vitrine.classroom.exercise.TestResult;
+import dev.vitrine.cli.output.OutputCheck;
 import dev.vitrine.cluster.live.files.FileErrors;
 import dev.vitrine.cluster.live.files.FilePermissions;
 import dev.vitrine.cluster.live.files.WholeFile;

@@ -1,5 +1,7 @@
 package dev.vitrine.cli;
 
+import dev.vitrine.cli.pictures.SuiteFolder;
+
 import java.util.List;
 
 /// All results of `play`. The terminal, the exit code and each report ask it whether the run has

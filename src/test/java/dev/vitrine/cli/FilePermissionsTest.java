@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.vitrine.Released;
+import dev.vitrine.cli.output.OutputCheck;
 import dev.vitrine.cluster.live.files.WholeFile;
 import dev.vitrine.cluster.recording.Recording;
 import dev.vitrine.cluster.recording.RecordingFile;

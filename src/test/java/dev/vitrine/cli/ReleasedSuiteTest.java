@@ -3,6 +3,8 @@ package dev.vitrine.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.Released;
+import dev.vitrine.cli.pictures.Variation;
+import dev.vitrine.cli.pictures.VariationsFile;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.LessonReader;
 

@@ -1,4 +1,4 @@
-package dev.vitrine.cli;
+package dev.vitrine.cli.pictures;
 
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.ui.draw.PictureDifference;
@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 ///
 /// @param things those of the description whose lines differ, such as `Producer shop`
 /// @param areas in pixels
-record Variation(SortedSet<String> things, Words words, List<Box> areas) {
+public record Variation(SortedSet<String> things, Words words, List<Box> areas) {
     static final Variation NONE = new Variation(new TreeSet<>(), Words.SAME, List.of());
 
     /// What differs in the words beside the stage, the least first.
@@ -125,7 +125,7 @@ record Variation(SortedSet<String> things, Words words, List<Box> areas) {
     }
 
     /// For the user: `Producer shop, the numbers in the text`.
-    String describe() {
+    public String describe() {
         String said =
                 Stream.concat(
                                 things.stream(),

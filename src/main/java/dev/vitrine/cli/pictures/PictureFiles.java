@@ -1,5 +1,6 @@
-package dev.vitrine.cli;
+package dev.vitrine.cli.pictures;
 
+import dev.vitrine.cli.output.OutputCheck;
 import dev.vitrine.cluster.live.files.FileErrors;
 import dev.vitrine.cluster.live.files.RetriedFiles;
 import dev.vitrine.support.failure.CommandException;
@@ -18,10 +19,10 @@ import javax.imageio.ImageIO;
 /// The files of one picture in its folder. A comparison writes the new ones beside the kept ones.
 ///
 /// @param name such as `2.3-ask`
-record PictureFiles(Path folder, String name) {
+public record PictureFiles(Path folder, String name) {
     static final String PNG = ".png";
 
-    Path picture() {
+    public Path picture() {
         return folder.resolve(name + PNG);
     }
 
@@ -29,7 +30,7 @@ record PictureFiles(Path folder, String name) {
         return folder.resolve(name + PictureTextFile.ENDING);
     }
 
-    Path newPicture() {
+    public Path newPicture() {
         return folder.resolve(name + ".actual" + PNG);
     }
 
@@ -37,7 +38,7 @@ record PictureFiles(Path folder, String name) {
         return folder.resolve(name + ".actual" + PictureTextFile.ENDING);
     }
 
-    Path difference() {
+    public Path difference() {
         return folder.resolve(name + ".difference" + PNG);
     }
 

@@ -1,4 +1,4 @@
-package dev.vitrine.cli;
+package dev.vitrine.cli.pictures;
 
 import dev.vitrine.cluster.live.files.FileErrors;
 import dev.vitrine.cluster.live.files.RetriedFiles;
@@ -17,21 +17,21 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The folder with the kept pictures of a suite. It has a folder for each lesson.
-record SuiteFolder(Path root) {
+public record SuiteFolder(Path root) {
     /// The pictures in one folder, which belong to no lesson.
-    record LeftOver(KeptFiles files) {
-        Path folder() {
+    public record LeftOver(KeptFiles files) {
+        public Path folder() {
             return files.folder();
         }
 
-        String problem() {
+        public String problem() {
             return "%s is left over: it has %s, but no lesson of this name was played."
                     .formatted(folder(), Quantity.of(files.texts().size(), "picture"));
         }
 
         /// Deletes Vitrine's files, and then the folder if it is empty. A picture goes before its
         /// text, so that a later run still knows the rest.
-        void delete() {
+        public void delete() {
             try {
                 files.deleteNew();
                 VariationsFile.write(new TreeMap<>(), folder());
@@ -51,7 +51,7 @@ record SuiteFolder(Path root) {
     }
 
     /// Whether a folder has pictures in its subfolders, and none itself.
-    static boolean isOne(Path folder) {
+    public static boolean isOne(Path folder) {
         return KeptFiles.in(folder).isEmpty()
                 && new SuiteFolder(folder)
                         .subfolders()
@@ -75,7 +75,7 @@ record SuiteFolder(Path root) {
     }
 
     /// @param lessons the ids of all lessons of the suite
-    List<LeftOver> leftOver(List<String> lessons) {
+    public List<LeftOver> leftOver(List<String> lessons) {
         // On Windows and macOS, a lesson's folder may have another spelling than its id.
         Set<Path> used =
                 lessons.stream()

@@ -1,4 +1,4 @@
-package dev.vitrine.cli;
+package dev.vitrine.cli.pictures;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

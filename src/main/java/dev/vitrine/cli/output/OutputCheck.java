@@ -1,4 +1,4 @@
-package dev.vitrine.cli;
+package dev.vitrine.cli.output;
 
 import dev.vitrine.cluster.live.files.FileErrors;
 import dev.vitrine.cluster.live.files.FilePermissions;
@@ -12,14 +12,14 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 
 /// Checks the file that a command will write, before the work begins.
-final class OutputCheck {
+public final class OutputCheck {
     private OutputCheck() {}
 
     /// As [#require], and deletes the file of an earlier run. Otherwise an old report would still
     /// say "passed" after a run that ends early.
     ///
     /// @return the permissions for the new file
-    static FilePermissions removeOld(OutputKind kind, Path file) {
+    public static FilePermissions removeOld(OutputKind kind, Path file) {
         require(kind, file);
         try {
             FilePermissions permissions = FilePermissions.ofWritable(file);
@@ -33,7 +33,7 @@ final class OutputCheck {
     }
 
     /// @throws CommandException if a folder or a file of another kind has this name
-    static void require(OutputKind kind, Path to) {
+    public static void require(OutputKind kind, Path to) {
         if (Files.isDirectory(to)) {
             throw new CommandException(to + " cannot be written: it is a folder");
         }

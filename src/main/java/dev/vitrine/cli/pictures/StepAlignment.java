@@ -1,4 +1,4 @@
-package dev.vitrine.cli;
+package dev.vitrine.cli.pictures;
 
 import dev.vitrine.ui.still.PictureText;
 

@@ -1,5 +1,6 @@
-package dev.vitrine.cli;
+package dev.vitrine.cli.pictures;
 
+import dev.vitrine.cli.output.OutputCheck;
 import dev.vitrine.cluster.live.files.FileErrors;
 import dev.vitrine.cluster.live.files.RetriedFiles;
 import dev.vitrine.cluster.live.files.WholeFile;
@@ -29,7 +30,7 @@ import java.util.stream.Stream;
 /// 1.2 area 0 50 380 440
 /// 1.3 words
 /// ```
-final class VariationsFile {
+public final class VariationsFile {
     static final String NAME = "varies.txt";
     private static final String START = "Vitrine picture: what differs from run to run";
     private static final int BYTES_MAX = 1_000_000;
@@ -43,7 +44,7 @@ final class VariationsFile {
     /// By the names of the pictures; empty without a file of Vitrine's.
     ///
     /// @throws CommandException if the file has a mistake
-    static SortedMap<String, Variation> read(Path folder) {
+    public static SortedMap<String, Variation> read(Path folder) {
         Path file = folder.resolve(NAME);
         return PictureTextFile.isOwn(file)
                 ? parse(file.toString(), JsonFile.text(file, BYTES_MAX))

@@ -1,5 +1,6 @@
-package dev.vitrine.cli;
+package dev.vitrine.cli.pictures;
 
+import dev.vitrine.cli.output.OutputCheck;
 import dev.vitrine.cluster.live.files.FileErrors;
 import dev.vitrine.cluster.live.files.WholeFile;
 import dev.vitrine.lesson.json.JsonFile;

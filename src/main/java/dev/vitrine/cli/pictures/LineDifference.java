@@ -1,4 +1,4 @@
-package dev.vitrine.cli;
+package dev.vitrine.cli.pictures;
 
 import com.github.difflib.DiffUtils;
 import com.github.difflib.patch.AbstractDelta;
@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /// The lines in which a new text differs from a kept one.
-final class LineDifference {
+public final class LineDifference {
     static final int SHOWN_LINES_MAX = 20;
 
     /// How many lines of each text are matched, from the first difference on.
@@ -19,7 +19,7 @@ final class LineDifference {
 
     /// @param kept empty for a line that was added
     /// @param actual empty for a line that was removed
-    record Change(String kept, String actual) {}
+    public record Change(String kept, String actual) {}
 
     /// Empty for equal texts.
     static List<Change> changes(List<String> kept, List<String> actual) {

@@ -1,4 +1,4 @@
-package dev.vitrine.cli;
+package dev.vitrine.cli.pictures;
 
 import org.jspecify.annotations.Nullable;
 
@@ -13,14 +13,14 @@ import java.util.Map;
 /// @param problems a message for each file that differs, is missing or is left over, by the name of
 ///   that file
 /// @param mayBeChance whether another run could have another result
-record ComparedPicture(
+public record ComparedPicture(
         String name,
         @Nullable PictureFiles kept,
         @Nullable PictureFiles taken,
         Map<String, String> problems,
         List<LineDifference.Change> changes,
         boolean mayBeChance) {
-    boolean passed() {
+    public boolean passed() {
         return problems.isEmpty();
     }
 

@@ -1,5 +1,6 @@
-package dev.vitrine.cli;
+package dev.vitrine.cli.pictures;
 
+import dev.vitrine.cli.output.OutputCheck;
 import dev.vitrine.cluster.live.files.FileErrors;
 import dev.vitrine.support.failure.CommandException;
 import dev.vitrine.support.output.OutputKind;
@@ -15,7 +16,7 @@ import java.util.TreeMap;
 
 /// The folder of `play --shots`. It gets the pictures of one run, and what differs from them in a
 /// second one.
-final class WrittenPictures {
+public final class WrittenPictures {
     private final Path folder;
     private final SortedMap<String, Variation> varies = new TreeMap<>();
     private int count;
@@ -24,7 +25,7 @@ final class WrittenPictures {
     ///
     /// @param kept the folder of `--compare`; null for none
     /// @throws CommandException if it is not writable, or has the pictures of `--compare`
-    WrittenPictures(Path folder, @Nullable Path kept) {
+    public WrittenPictures(Path folder, @Nullable Path kept) {
         this.folder = folder;
         try {
             Files.createDirectories(folder);
@@ -41,7 +42,7 @@ final class WrittenPictures {
         }
     }
 
-    void write(Screenshot taken) {
+    public void write(Screenshot taken) {
         PictureFiles files = new PictureFiles(folder, taken.name());
         OutputCheck.require(OutputKind.PNG, files.picture());
         PictureTextFile.write(taken.text(), files.text());
@@ -50,7 +51,7 @@ final class WrittenPictures {
     }
 
     /// Takes a picture of the second run.
-    void compare(Screenshot again) {
+    public void compare(Screenshot again) {
         PictureFiles files = new PictureFiles(folder, again.name());
         PictureTextFile.read(files.text())
                 .map(text -> Variation.between(text, PictureFiles.read(files.picture()), again))
@@ -59,12 +60,12 @@ final class WrittenPictures {
     }
 
     /// Stores what varies beside the pictures, and returns it.
-    SortedMap<String, Variation> finish() {
+    public SortedMap<String, Variation> finish() {
         VariationsFile.write(varies, folder);
         return varies;
     }
 
-    int count() {
+    public int count() {
         return count;
     }
 }

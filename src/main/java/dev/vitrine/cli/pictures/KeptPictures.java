@@ -1,5 +1,6 @@
-package dev.vitrine.cli;
+package dev.vitrine.cli.pictures;
 
+import dev.vitrine.cli.output.OutputCheck;
 import dev.vitrine.cluster.live.files.FileErrors;
 import dev.vitrine.lesson.Quantity;
 import dev.vitrine.support.failure.CommandException;
@@ -28,7 +29,7 @@ import java.util.TreeMap;
 /// with them, and changes them only in [#accept].
 ///
 /// A run calls [#compare] for each picture, and then [#alignSteps]. Further runs call [#confirm].
-final class KeptPictures {
+public final class KeptPictures {
     /// Stands for the pixels of a picture, which would need too much memory.
     private static final BufferedImage NO_PIXELS =
             new BufferedImage(1, 1, BufferedImage.TYPE_INT_RGB);
@@ -57,12 +58,12 @@ final class KeptPictures {
     private boolean hasLeftOvers = true;
 
     /// @throws CommandException if the folder has nothing to compare with
-    KeptPictures(Path folder, boolean isOnlyText) {
+    public KeptPictures(Path folder, boolean isOnlyText) {
         this(folder, isOnlyText, false);
     }
 
     /// @param mayBeEmpty whether all pictures of a folder without any count as missing
-    KeptPictures(Path folder, boolean isOnlyText, boolean mayBeEmpty) {
+    public KeptPictures(Path folder, boolean isOnlyText, boolean mayBeEmpty) {
         this.folder = folder;
         this.isOnlyText = isOnlyText;
         kept = KeptFiles.in(folder);
@@ -103,7 +104,7 @@ final class KeptPictures {
                 .and(found.getOrDefault(name, Variation.NONE));
     }
 
-    void compare(Screenshot shot) {
+    public void compare(Screenshot shot) {
         String name = shot.name();
         taken.put(name, shot.withPicture(NO_PIXELS));
         Optional<String> keptName = steps.keptName(name);
@@ -124,7 +125,7 @@ final class KeptPictures {
     /// Finds inserted and removed steps, and compares each other step with its kept pictures.
     ///
     /// @param isComplete false if the run has stopped early. Then no picture is left over
-    void alignSteps(boolean isComplete) {
+    public void alignSteps(boolean isComplete) {
         hasLeftOvers = isComplete;
         if (differences().isEmpty()) {
             return;
@@ -167,13 +168,13 @@ final class KeptPictures {
     }
 
     /// Whether a difference could be chance, so that another run is worth its time.
-    boolean hasDoubts() {
+    public boolean hasDoubts() {
         return results.values().stream().anyMatch(ComparedPicture::mayBeChance);
     }
 
     /// Takes a picture of a further run. It passes if it matches the kept one. Also, what differs
     /// between the new runs is chance, and no longer counts.
-    void confirm(Screenshot again) {
+    public void confirm(Screenshot again) {
         String name = again.name();
         ComparedPicture result = results.get(name);
         if (result == null || result.passed()) {
@@ -196,24 +197,24 @@ final class KeptPictures {
     }
 
     /// What further runs have shown to vary, beyond what the folder says.
-    SortedMap<String, Variation> foundVariations() {
+    public SortedMap<String, Variation> foundVariations() {
         return found;
     }
 
     /// Sentences on the steps whose pictures are kept under another number.
-    List<String> renumbering() {
+    public List<String> renumbering() {
         return steps.renumbering();
     }
 
     /// What was compared: `12 pictures, 2 of them without the stage`.
-    String summary() {
+    public String summary() {
         long withoutStage = taken.values().stream().filter(each -> each.varying() != null).count();
         return Quantity.of(results.size(), isOnlyText ? "text" : "picture")
                 + (withoutStage == 0 ? "" : ", " + withoutStage + " of them without the stage");
     }
 
     /// Those of the run, and then those that are left over. Call it after the run.
-    List<ComparedPicture> results() {
+    public List<ComparedPicture> results() {
         List<ComparedPicture> all = new ArrayList<>(results.values());
         leftOver().forEach(name -> all.add(leftOver(name)));
         return List.copyOf(all);
@@ -250,7 +251,7 @@ final class KeptPictures {
     }
 
     /// A message for each file that differs, is missing or is left over.
-    List<String> differences() {
+    public List<String> differences() {
         return results().stream().flatMap(each -> each.problems().values().stream()).toList();
     }
 
@@ -260,7 +261,7 @@ final class KeptPictures {
     /// @return how many pictures that has changed
     /// @throws CommandException if a file is in the way, or cannot be changed. Then nothing is
     ///   changed
-    int accept() {
+    public int accept() {
         FolderChange change = new FolderChange(folder);
         List<String> leftOver = leftOver();
         leftOver.forEach(name -> kept.filesOf(name).forEach(change::delete));

@@ -1,0 +1,2 @@
+/// Checks the files that commands write.
+package dev.vitrine.cli.output;
