@@ -135,8 +135,8 @@ record KeyActions(
 
     @Override
     public void remove() {
-        if (model.selectionProperty().get() instanceof Subject.OfNode node) {
-            menu.runWithoutQuestion(node, "remove");
+        if (model.selectionProperty().get() instanceof Subject.OfNode) {
+            menu.runOnSelected("remove");
         } else {
             menu.runOnSelected("delete", "delete-topic", "stop");
         }

@@ -120,7 +120,15 @@ final class Overlays {
 
     /// @param then runs if the user agrees to discard the cluster
     void askToDiscard(Runnable then) {
-        DiscardSheet question = new DiscardSheet(this::hideSheet, then);
+        ask(DiscardSheet.ofCluster(this::hideSheet, then));
+    }
+
+    /// @param then runs if the user agrees to discard the moves of a puzzle
+    void askToDiscardMoves(Runnable then) {
+        ask(DiscardSheet.ofMoves(this::hideSheet, then));
+    }
+
+    private void ask(DiscardSheet question) {
         show(question);
         question.focusKeep();
     }
@@ -139,6 +147,8 @@ final class Overlays {
 
     boolean isFormOpen() {
         return sheet instanceof RemarksSheet
+                || sheet instanceof DiscardSheet
+                || sheet instanceof UnsavedSheet
                 || forms.isOpen()
                 || sheet instanceof ComparisonSheet
                 || sheet instanceof WhySheet;

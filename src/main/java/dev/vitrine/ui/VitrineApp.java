@@ -28,6 +28,9 @@ public final class VitrineApp extends Application {
         ScreenFit.onOpening(stage, Screen.getPrimary().getVisualBounds());
         opened.open(stage, WindowLauncher.first());
         WindowLauncher.programme().ifPresent(opened.autoPlay::start);
+        if (WindowLauncher.beginsWithLecture()) {
+            opened.lecture.start();
+        }
         WindowLauncher.shown();
     }
 

@@ -43,6 +43,7 @@ import dev.vitrine.ui.course.StoredSettings;
 import dev.vitrine.ui.course.StudentProgress;
 import dev.vitrine.ui.course.UserLessons;
 import dev.vitrine.ui.course.Watching;
+import dev.vitrine.ui.draw.AutoInputs;
 import dev.vitrine.ui.draw.DoubleClicks;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.draw.MenuClicks;
@@ -54,6 +55,7 @@ import dev.vitrine.ui.glossary.GlossaryPanel;
 import dev.vitrine.ui.lecture.Lecture;
 import dev.vitrine.ui.lesson.AnswerSaving;
 import dev.vitrine.ui.lesson.LessonSidebar;
+import dev.vitrine.ui.model.AutoModel;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Phase;
 import dev.vitrine.ui.model.StartingPoint;
@@ -275,10 +277,7 @@ public final class VitrineWindow implements AutoCloseable {
                         glossary(stages),
                         notifications::cover);
         sessions.setLessonLayout(layout);
-        autoPlay =
-                new AutoPlay(
-                        lesson, lessons, sessions, challenges, current, list::lessonsOfOwnCourse);
-        autoPlay.pauseOnInput(scene, layout.view().autoSwitch());
+        AutoInputs.install(scene, lesson);
         course =
                 new CourseSwitch(
                         regions, layout, view.stage(), () -> coursePage(own, stages, actions));
@@ -315,6 +314,14 @@ public final class VitrineWindow implements AutoCloseable {
                         scene,
                         new LectureRoom(
                                 lesson, lessons, layout, overlays, appearance, notifications));
+        autoPlay =
+                new AutoPlay(
+                        lesson,
+                        lessons,
+                        sessions,
+                        challenges,
+                        current,
+                        new AutoRoom(layout, course, overlays, lecture, list));
 
         // The layout with all panels.
         glossary = glossary(stages);
@@ -657,7 +664,7 @@ public final class VitrineWindow implements AutoCloseable {
     /// Ends the cluster. Blocks until the cluster has ended.
     @Override
     public void close() {
-        lesson.autoProperty().set(false);
+        lesson.auto().stateProperty().set(AutoModel.State.OFF);
         exercises.close();
         editor.close();
         sharing.close();

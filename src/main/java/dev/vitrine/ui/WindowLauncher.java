@@ -27,6 +27,7 @@ public final class WindowLauncher {
     private static volatile Runnable onShown = () -> {};
 
     private static volatile boolean wasShown;
+    private static volatile boolean isLecture;
     private static volatile AutoPlay.@Nullable Programme programme;
     private static volatile @Nullable Consumer<FreePlay> first;
 
@@ -87,6 +88,15 @@ public final class WindowLauncher {
         course = library.courseId().isEmpty() ? null : library;
         programme = wanted;
         launch(first);
+    }
+
+    /// Lets the next window show its lesson on the full screen.
+    public static void beginWithLecture() {
+        isLecture = true;
+    }
+
+    static boolean beginsWithLecture() {
+        return isLecture;
     }
 
     static Optional<AutoPlay.Programme> programme() {

@@ -87,7 +87,7 @@ final class AutoPlayTest {
     }
 
     private boolean isOn() {
-        return open.window().lesson().autoProperty().get();
+        return open.window().lesson().auto().isPlaying();
     }
 
     private String stateOfPuzzle() {

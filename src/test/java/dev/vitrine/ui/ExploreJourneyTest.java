@@ -164,6 +164,9 @@ final class ExploreJourneyTest {
             addByKeys(open, 1);
             awaitFourthBroker(open);
             open.robot.type(KeyCode.DIGIT4, KeyCode.DELETE);
+            // The key asks the same question as the menu.
+            Await.until("the question", () -> open.has("#ask-remove"));
+            open.robot.type(KeyCode.ENTER);
             Await.until(
                     "three brokers",
                     () ->

@@ -88,6 +88,9 @@ final class RandomUser implements AutoCloseable {
     /// How long the user looks at most, before the next input.
     private static final int LOOK_FRAMES_MAX = 60;
 
+    /// Enough for the first question of a lesson.
+    private static final int PRESSES_TO_VERDICT_MAX = 12;
+
     private final Random random;
     private final Path files;
     private final LessonLibrary library;
@@ -99,6 +102,9 @@ final class RandomUser implements AutoCloseable {
 
     /// The lessons whose end the window has shown. Only used on the JavaFX thread.
     private final Set<String> earned = new HashSet<>();
+
+    /// The answers that the window has judged and not stored. Only used on the JavaFX thread.
+    private final List<String> droppedAnswers = new ArrayList<>();
 
     RandomUser(long seed, Path home) throws IOException {
         random = new Random(seed);
@@ -115,6 +121,7 @@ final class RandomUser implements AutoCloseable {
                 Fx.on(() -> {
                     open.window().files().answer(this::chooseFile);
                     watchEndings(open.window().lesson());
+                    watchAnswers(open.window().lesson());
                     return new RandomInputs(
                             random, (Stage) open.window().scene().getWindow(), steps::add);
                 });
@@ -160,6 +167,32 @@ final class RandomUser implements AutoCloseable {
                 });
     }
 
+    /// A class's votes are not one student's answer.
+    private void watchAnswers(LessonModel model) {
+        model.questionProperty()
+                .subscribe((before, now) -> {
+                    boolean isJudged =
+                            before != null
+                                    && now != null
+                                    && before.text().equals(now.text())
+                                    && before.given() != null
+                                    && before.right() == null
+                                    && now.right() != null;
+                    if (isJudged && now.votes() == null) {
+                        String step =
+                                model.chapterProperty().get() + "." + model.stepProperty().get();
+                        checkStored(model.lessonProperty().get().id(), step);
+                    }
+                });
+    }
+
+    private void checkStored(String lesson, String step) {
+        if (open.window().progress().firstAnswers().stream()
+                .noneMatch(each -> each.lesson().equals(lesson) && each.step().equals(step))) {
+            droppedAnswers.add(lesson + " " + step);
+        }
+    }
+
     // ---- inputs ----
 
     /// Goes to another mode, and makes random inputs there. The first visit is to the first screen.
@@ -171,6 +204,9 @@ final class RandomUser implements AutoCloseable {
         int until = inputs + 1 + random.nextInt(VISIT_INPUTS_MAX);
         if (random.nextBoolean()) {
             undoWhilePaused();
+        }
+        if (random.nextInt(4) == 0) {
+            answerAfterAuto();
         }
         while (inputs < until) {
             int burst = 1 + random.nextInt(BURST_MAX);
@@ -187,6 +223,14 @@ final class RandomUser implements AutoCloseable {
                 undoWhilePaused();
             }
         }
+    }
+
+    /// Few visits come as far as an answer, so this one goes straight to a lesson with a question.
+    void visitQuestion() {
+        openCourse();
+        chooseInCourse("lesson-lesson-" + random.nextInt(1, 3));
+        look(() -> shown("main-button").isPresent());
+        answerAfterAuto();
     }
 
     private void input(Runnable input) {
@@ -288,6 +332,36 @@ final class RandomUser implements AutoCloseable {
         throw new AssertionError("a dead end: nothing leads to the course");
     }
 
+    /// Lets *Auto* play for some frames, or not at all, and then goes on by hand to an answer.
+    private void answerAfterAuto() {
+        LessonModel model = open.window().lesson();
+        if (Fx.on(() -> shown("auto-play").isEmpty())) {
+            return;
+        }
+        double pace = random.nextInt(2);
+        input("Auto at pace " + pace, () -> open.window().autoPlay().setPace(pace));
+        fire("auto-play");
+        check();
+        if (random.nextBoolean()) {
+            fire("auto-play");
+        } else {
+            input(() -> hands.key(KeyCode.SHIFT, List.of()));
+        }
+        BooleanSupplier isJudged =
+                () ->
+                        model.questionProperty().get() != null
+                                && model.questionProperty().get().right() != null;
+        for (int i = 0; i < PRESSES_TO_VERDICT_MAX && !Fx.on(isJudged::getAsBoolean); i++) {
+            if (Fx.on(() -> shown("lesson-strip").isEmpty())) {
+                return;
+            }
+            look(() -> shown("main-button").isPresent() || shown("answer-1").isPresent());
+            fire("answer-1");
+            fire("main-button");
+            check();
+        }
+    }
+
     /// An undo that is refused must stay on the button.
     private void undoWhilePaused() {
         fire("time-live");
@@ -347,6 +421,7 @@ final class RandomUser implements AutoCloseable {
                 "the next frame",
                 () -> {
                     checkControls();
+                    assertThat(droppedAnswers).as("answers that were not stored").isEmpty();
                     for (String id : library.ids()) {
                         assertThat(preferences.work().progress(id).done() && !earned.contains(id))
                                 .as("%s is done, but has not ended", id)

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /// @param own the place of the student's answer; null for none
 /// @param right the place of the right answer; null for none, and while it is not known
 /// @param isJudged whether the right answer is known
-/// @param waitsForOutput whether the student has yet to find the answer in the output of a command
+/// @param hidesResults whether every sign of the explanation waits for the answer
 /// @param isOpen whether any question waits for the student, also one without places
 public record StageAnswers(
         List<Spot> offered,
@@ -30,9 +30,13 @@ public record StageAnswers(
         @Nullable Spot own,
         @Nullable Spot right,
         boolean isJudged,
-        boolean waitsForOutput,
+        boolean hidesResults,
         boolean isOpen) {
     public static final StageAnswers NONE = new StageAnswers(List.of(), false, null, null, false);
+
+    /// A question is open, and nobody is asked to click.
+    public static final StageAnswers UNATTENDED =
+            new StageAnswers(List.of(), false, null, null, false, true, true);
 
     /// For a question that is not about an output.
     public StageAnswers(
@@ -84,7 +88,7 @@ public record StageAnswers(
     boolean isGivenAwayBy(Reference reference) {
         return reference.isResult()
                 && reference.sign() != null
-                && (waitsForOutput
+                && (hidesResults
                         || (isOpen && reference.has(SignTrait.GIVES_ANSWER_AWAY))
                         || offered.stream().anyMatch(spot -> names(reference, spot)));
     }

@@ -148,12 +148,6 @@ public final class StageMenu {
         actions.run(thing, id, anchorAt(placeOf(thing)));
     }
 
-    public void runWithoutQuestion(Subject thing, String id) {
-        actions.offers()
-                .find(thing, id)
-                .ifPresent(offer -> actions.run(thing, offer.agreed(), anchor()));
-    }
-
     /// Tells the user if nothing is selected.
     private Optional<Subject> selected() {
         Subject thing = stage().selectionProperty().get();

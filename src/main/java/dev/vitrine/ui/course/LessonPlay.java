@@ -87,6 +87,9 @@ public final class LessonPlay implements Audience {
     /// The verdict that appears with the explanation. Only used on the player's thread.
     private @Nullable AnswerResult verdictToCome;
 
+    /// Whether the student's answer in this step has no verdict. Only used on the player's thread.
+    private boolean isAnswerUnjudged;
+
     /// The lesson that teaches the answer to this step's question. Only used on the player's
     /// thread.
     private String repeat = "";
@@ -207,13 +210,14 @@ public final class LessonPlay implements Audience {
         }
     }
 
-    /// The lesson goes on without an answer.
-    void skipQuestion() {
+    /// The lesson goes on with the selected answer or the votes so far, or else without an answer.
+    void endQuestion() {
         ShownQuestion asked = lessonModel.questionProperty().get();
         if (asked != null && asked.waits()) {
-            lessonModel.selectedProperty().set(null);
-            lessonModel.questionProperty().set(asked.with(Votes.NONE));
-            endVote();
+            if (lessonModel.selectedProperty().get() == null && asked.votes() == null) {
+                lessonModel.questionProperty().set(asked.with(Votes.NONE));
+            }
+            continueLesson();
         }
     }
 
@@ -283,6 +287,7 @@ public final class LessonPlay implements Audience {
         explanationToCome = "";
         explains = !step.explanation().isEmpty();
         verdictToCome = null;
+        isAnswerUnjudged = false;
         referencesToCome = List.of();
         pacing.followNextRecord();
         show(() -> {
@@ -357,6 +362,7 @@ public final class LessonPlay implements Audience {
         pacing.beginWait(runsOn);
         OptionalLong answer = answers.take();
 
+        isAnswerUnjudged = answer.isPresent();
         pacing.endWait();
         // The facts are shown after the answer, because they would reveal it.
         List<String> shown = facts;
@@ -443,6 +449,7 @@ public final class LessonPlay implements Audience {
 
     @Override
     public void onVerdict(AnswerResult verdict) {
+        isAnswerUnjudged = false;
         show(() -> lessonModel.diagnosis().hiddenProperty().set(false));
         awaitPicture();
         String teaches = repeat;
@@ -519,6 +526,13 @@ public final class LessonPlay implements Audience {
     @Override
     public void onStepDone(String number, Step step, Snapshot snapshot) {
         last = step;
+        if (isAnswerUnjudged) {
+            String notice =
+                    say(
+                            "This step did not go as planned. So the question has no right answer"
+                                    + " this time, and your answer is not stored.");
+            show(() -> lessonModel.missingProperty().set(notice));
+        }
         if (!step.variation().isEmpty()) {
             variations.add(step.variation());
         }

@@ -216,6 +216,7 @@ public final class Lessons {
             trial.openProperty().set(true);
         } else if (lesson != null
                 && !lesson.isPuzzle()
+                && !lesson.isChallenge()
                 && !model.diagnosis().isHidden()
                 && !review().goBack()) {
             StepPosition previous = position(lesson).previous(lesson);

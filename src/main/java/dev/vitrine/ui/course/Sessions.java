@@ -77,6 +77,7 @@ public final class Sessions {
     private final LessonFocus focus;
     private final Modes modes;
     private final Consumer<ProgressEvent> progress;
+    private final AutoWork autoWork;
     private final SessionSwitch sessionSwitch = new SessionSwitch();
 
     /// The current lesson; null in free play.
@@ -95,10 +96,6 @@ public final class Sessions {
 
     private Consumer<Runnable> discardQuestion = Runnable::run;
     private Runnable onStarted = () -> {};
-
-    /// Whether *Auto* was on at any time since the lesson started. Then nothing in it is the
-    /// student's work.
-    private boolean hasPlayedByItself;
 
     private TimingPreset freePlay = TimingPreset.CLASSROOM;
 
@@ -131,7 +128,7 @@ public final class Sessions {
         this.progress = progress;
         view.stage().setOnPick(this::picked);
         view.setOnRefusal(this::refused);
-        lessonModel.autoProperty().subscribe(isOn -> hasPlayedByItself |= isOn);
+        autoWork = new AutoWork(lessonModel.auto());
     }
 
     /// @param lessonLayout shows lessons
@@ -149,6 +146,14 @@ public final class Sessions {
 
     StepReview review() {
         return Objects.requireNonNull(review);
+    }
+
+    AutoWork autoWork() {
+        return autoWork;
+    }
+
+    Snapshot shownState() {
+        return view.model().snapshot();
     }
 
     /// @param question asks the user, and runs its argument if the user agrees
@@ -336,9 +341,7 @@ public final class Sessions {
     ///   replayed without questions
     /// @param step its number in the chapter, from 1
     void play(Lesson lesson, int chapter, int step) {
-        hasPlayedByItself =
-                lessonModel.autoProperty().get()
-                        || (hasPlayedByItself && (chapter > 1 || step > 1));
+        autoWork.reset();
         if (lesson.isPuzzle()) {
             playPuzzle(lesson);
             return;
@@ -389,8 +392,11 @@ public final class Sessions {
     private Consumer<Achievement> reporter() {
         if (modes.current() instanceof Mode.Played played) {
             return each -> {
-                if (!hasPlayedByItself) {
+                if (autoWork.attribute(each)) {
                     progress.accept(new ProgressEvent(played.file(), played.lesson(), each));
+                } else if (!lessonModel.auto().isPlaying()) {
+                    notifications.info(
+                            say("Auto has played a part of this, so it does not count as done."));
                 }
             };
         }
@@ -399,8 +405,6 @@ public final class Sessions {
 
     /// Plays the first screen.
     void playWelcome(Lesson lesson) {
-        lessonModel.autoProperty().set(false);
-
         bar.breadcrumbOfLesson(lesson.title());
         playLesson(lesson, timingsOf(lesson), null, (_, begun) -> new WelcomePlay(begun));
     }
@@ -410,6 +414,9 @@ public final class Sessions {
     /// @param values the settings that the student has chosen in an earlier attempt; empty for a
     ///   fresh start
     void playChallenge(Lesson lesson, Map<String, String> values) {
+        if (values.isEmpty()) {
+            autoWork.reset();
+        }
         bar.breadcrumbOfLesson(lesson.title());
         lessonModel.challenge().begin(lesson, !values.isEmpty());
         playLesson(
@@ -684,9 +691,9 @@ public final class Sessions {
         }
     }
 
-    void skipQuestion() {
+    void endQuestion() {
         if (play != null && !review().goForward()) {
-            play.skipQuestion();
+            play.endQuestion();
         }
     }
 

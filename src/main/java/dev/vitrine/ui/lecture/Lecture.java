@@ -3,6 +3,8 @@ package dev.vitrine.ui.lecture;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.picture.words.Votes;
+import dev.vitrine.ui.draw.AutoInputs;
+import dev.vitrine.ui.model.AutoModel;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Phase;
 
@@ -84,7 +86,15 @@ public final class Lecture implements LectureKeys.Actions, AutoCloseable {
         this.scene = scene;
         this.room = room;
         this.clock = Clock.system(ZoneId.systemDefault());
-        cover = new LectureCover(room.frozenProperty(), this::end);
+        // Auto stops the time for its announcements, and has a status of its own.
+        cover =
+                new LectureCover(
+                        room.frozenProperty()
+                                .and(
+                                        model.auto()
+                                                .stateProperty()
+                                                .isNotEqualTo(AutoModel.State.PLAYING)),
+                        this::end);
         scene.addEventFilter(MouseEvent.MOUSE_MOVED, event -> cover.offerExit(isOn()));
         LectureKeys.install(scene, this);
         model.titleProperty()
@@ -133,6 +143,7 @@ public final class Lecture implements LectureKeys.Actions, AutoCloseable {
                 new SpeakerView(
                         model, room.lesson(), begun, room.frozenProperty(), cover.darkProperty());
         Scene speaker = view.scene();
+        AutoInputs.install(speaker, model);
         LectureKeys.install(speaker, this);
         return speaker;
     }
@@ -150,6 +161,11 @@ public final class Lecture implements LectureKeys.Actions, AutoCloseable {
             model.setLecture(false);
             room.end();
         }
+    }
+
+    /// Makes a dark screen light again.
+    public void endDarkness() {
+        cover.setDark(false);
     }
 
     // ---- the speaker's keys --------------------------------------------------------------------
@@ -197,6 +213,12 @@ public final class Lecture implements LectureKeys.Actions, AutoCloseable {
     @Override
     public void toggleFreeze() {
         room.frozenProperty().set(!room.frozenProperty().get());
+    }
+
+    @Override
+    public void toggleAuto() {
+        endDarkness();
+        model.auto().toggle();
     }
 
     @Override

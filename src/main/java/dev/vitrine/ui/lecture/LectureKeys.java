@@ -30,6 +30,8 @@ public final class LectureKeys {
 
         void toggleFreeze();
 
+        void toggleAuto();
+
         /// Puts both windows on their screens again.
         void fillScreens();
 
@@ -64,6 +66,7 @@ public final class LectureKeys {
                     new Row("1 … 9  V", english("one more vote, or type the counts")),
                     new Row(english("Backspace"), english("take back the last vote")),
                     new Row("P", english("freeze the cluster for a question")),
+                    new Row("A", english("let the lesson play by itself, or stop that")),
                     new Row("B  .", english("dark screen, or light again")),
                     new Row("X", english("swap the two screens")));
 
@@ -126,6 +129,7 @@ public final class LectureKeys {
             case R -> done(actions::showAgain);
             case B -> done(actions::toggleDark);
             case P -> done(actions::toggleFreeze);
+            case A -> done(actions::toggleAuto);
             case X -> done(actions::swapScreens);
             default -> event.getCode().isDigitKey() && done(() -> actions.vote(digit(event)));
         };

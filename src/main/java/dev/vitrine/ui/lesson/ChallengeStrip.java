@@ -59,11 +59,13 @@ final class ChallengeStrip extends Strip {
         scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
         scroll.getStyleClass().add("v-quiet");
         fill(scroll, buttons);
+        hideDuringAuto(buttons);
         for (Observable each :
                 List.of(
                         model.languageProperty(),
                         model.glossaryProperty(),
                         model.nextProperty(),
+                        model.auto().announcementProperty(),
                         challenge.lessonProperty(),
                         challenge.stateProperty(),
                         challenge.results(),
@@ -84,7 +86,11 @@ final class ChallengeStrip extends Strip {
         State state = challenge.stateProperty().get();
         Set<GlossaryTerm> linked = new HashSet<>();
         List<Node> parts = new ArrayList<>();
-        parts.add(glossary.text(challenge.sentence(), LessonStyles.GOAL, "goal", linked));
+        String sentence =
+                state == State.CHANGING
+                        ? announcementOr(challenge.sentence())
+                        : challenge.sentence();
+        parts.add(glossary.text(sentence, LessonStyles.GOAL, "goal", linked));
         if (!challenge.hasVerdict() && challenge.eventProperty().get().isEmpty()) {
             String about = lesson.chapters().getFirst().title();
             parts.add(glossary.text(about, LessonStyles.HINT, "about-test", linked));

@@ -101,6 +101,7 @@ final class EndingPage extends VBox {
                         model.trial().offerProperty(),
                         model.nextProperty(),
                         model.narrationProperty(),
+                        model.auto().stateProperty(),
                         model.lectureProperty())) {
             each.addListener(changed -> arrange());
         }
@@ -151,7 +152,10 @@ final class EndingPage extends VBox {
                         : " " + say("You predicted %d of %d.", ending.right(), ending.asked());
         String end = say("That was “%s”.", model.titleProperty().get()) + score;
         setAccessibleText((end + " " + String.join(" ", learnt)).strip());
-        Node columns = columns(knowledge(learnt, ending.terms()), toDo(ending));
+        Node columns =
+                columns(
+                        knowledge(learnt, ending.terms()),
+                        model.auto().isPlaying() ? new VBox() : toDo(ending));
         StackPane body = new StackPane(columns);
         handIn.selectedProperty()
                 .subscribe((was, isOpen) -> {
@@ -188,6 +192,18 @@ final class EndingPage extends VBox {
 
     private VBox toDo(Ending ending) {
         VBox column = new VBox(GAP);
+        int playedByAuto = model.auto().playedStepsProperty().get();
+        if (playedByAuto > 0 && !model.lectureProperty().get()) {
+            Label leftOut =
+                    PanelParts.text(
+                            say(
+                                    "Auto has played %s {step|steps}. Only your own steps and"
+                                            + " answers are stored.",
+                                    playedByAuto),
+                            LessonStyles.TRY_HEADING);
+            leftOut.setId("played-by-auto");
+            column.getChildren().add(leftOut);
+        }
         if (!ending.missed().isEmpty()) {
             column.getChildren()
                     .add(
@@ -303,6 +319,7 @@ final class EndingPage extends VBox {
                         : new HBox(review, gap, handIn, again);
         row.getStyleClass().add(LessonStyles.REVIEW);
         row.setMinHeight(USE_PREF_SIZE);
+        row.setVisible(!model.auto().isPlaying());
         if (next.isVisible()) {
             row.getChildren().add(next);
         }

@@ -3,6 +3,7 @@ package dev.vitrine.ui.lesson;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.lesson.Challenge;
+import dev.vitrine.ui.draw.AutoInputs;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Phase;
 import dev.vitrine.ui.model.LessonModel.Welcome;
@@ -62,7 +63,9 @@ final class LessonHeader extends HBox {
         halfSpeed.selectedProperty().bindBidirectional(model.halfSpeedProperty());
         halfSpeed.setOnAction(event -> actions.setHalfSpeed(halfSpeed.isSelected()));
         auto.setId("auto-play");
-        auto.selectedProperty().bindBidirectional(model.autoProperty());
+        model.auto().stateProperty().subscribe(_ -> auto.setSelected(model.auto().isPlaying()));
+        auto.setOnAction(_ -> model.auto().toggle());
+        AutoInputs.exempt(auto, present);
         checks.setId("show-checks");
         words.setId("show-words");
         hint.setId("hint");
@@ -119,10 +122,6 @@ final class LessonHeader extends HBox {
         arrange();
     }
 
-    Node autoSwitch() {
-        return auto;
-    }
-
     MenuButton language() {
         return language;
     }
@@ -152,7 +151,11 @@ final class LessonHeader extends HBox {
         title.setTooltip(new Tooltip(title.getText()));
         halfSpeed.setText(say("½ speed"));
         auto.setText(say("Auto"));
-        auto.setTooltip(new Tooltip(say("Let the lesson play by itself. Any input pauses it.")));
+        auto.setTooltip(
+                new Tooltip(
+                        say(
+                                "Let the lesson play by itself. Any input pauses it. The steps that"
+                                        + " Auto plays are not stored as your work.")));
         show(auto, welcome == null && (!isNarrow || auto.isSelected()));
         checks.setText(say("Checks"));
         words.setText(say("Words"));

@@ -126,6 +126,8 @@ final class LessonStrip extends Strip {
                         model.references().outputsProperty(),
                         model.references().allProperty(),
                         model.lectureProperty(),
+                        model.auto().stateProperty(),
+                        model.auto().announcementProperty(),
                         model.welcomeProperty())) {
             each.addListener(changed -> arrange());
         }
@@ -141,7 +143,7 @@ final class LessonStrip extends Strip {
         HBox bottom = new HBox(LINE_GAP * 2, review, last);
         bottom.setAlignment(Pos.BOTTOM_LEFT);
         bottom.setFillHeight(false);
-        review.visibleProperty().subscribe(isShown -> PanelParts.show(bottom, isShown));
+        review.managedProperty().subscribe(isShown -> PanelParts.show(bottom, isShown));
         last.getStyleClass().add(LessonStyles.BESIDE_REVIEW);
         HBox.setHgrow(last, Priority.ALWAYS);
         VBox.setVgrow(text, Priority.ALWAYS);
@@ -187,9 +189,22 @@ final class LessonStrip extends Strip {
         }
     }
 
+    /// Beside the panels the controls stay, because *Auto* has no status there.
+    private boolean isAuto() {
+        return !isNarrow && model.auto().isPlaying();
+    }
+
+    /// *Auto* announces the actions of a turn, in place of the request to the student.
+    private @Nullable Turn shownTurn() {
+        Turn turn = model.turnProperty().get();
+        return turn != null && isAuto()
+                ? new Turn(model.auto().announcementProperty().get(), turn.actions())
+                : turn;
+    }
+
     private void arrange() {
         ShownQuestion asked = model.questionProperty().get();
-        Turn turn = model.turnProperty().get();
+        Turn turn = shownTurn();
         arrangeButton(asked);
         List<@Nullable Object> now =
                 new ArrayList<>(
@@ -203,6 +218,7 @@ final class LessonStrip extends Strip {
         now.add(model.welcomeProperty().get());
         now.add(model.causeProperty().get());
         now.add(asked);
+        now.add(isAuto());
         now.add(isNudged(asked));
         now.add(hasInvalidNumber());
         now.add(explainsMarks());
@@ -223,7 +239,7 @@ final class LessonStrip extends Strip {
         last.getChildren().setAll(welcome == null ? lastPart(asked, turn) : List.of());
         PanelParts.show(last, !last.getChildren().isEmpty());
         getStyleClass().remove(LessonStyles.VOTING);
-        if (!isNarrow && asked != null && asked.waits() && asked.votes() != null) {
+        if (!isNarrow && asked != null && asked.waits() && asked.votes() != null && !isAuto()) {
             getStyleClass().add(LessonStyles.VOTING);
         }
         fit();
@@ -383,7 +399,9 @@ final class LessonStrip extends Strip {
             return List.of();
         } else if (turn != null) {
             String hint = say("Or press Space, and it is done for you.");
-            return List.of(line(hint, LessonStyles.HINT, "or-space"));
+            return isAuto() ? List.of() : List.of(line(hint, LessonStyles.HINT, "or-space"));
+        } else if (asked != null && asked.waits() && isAuto()) {
+            return asked.choices().isEmpty() ? List.of() : List.of(answers(asked.with(null)));
         } else if (asked != null && asked.waits()) {
             return List.of(answers(asked));
         }
@@ -492,7 +510,7 @@ final class LessonStrip extends Strip {
             main.setDisable(prompt == Prompt.NONE && !isAnswered);
         }
         boolean isKnown = welcome == null || !welcome.next().isEmpty();
-        main.setVisible(model.phaseProperty().get() == Phase.RUNNING && isKnown);
+        main.setVisible(model.phaseProperty().get() == Phase.RUNNING && isKnown && !isAuto());
     }
 
     /// All that is read, for screen readers.
@@ -590,6 +608,7 @@ final class LessonStrip extends Strip {
                 && model.isAtFirstStep()
                 && !isNarrow
                 && !stacked.get()
+                && !isAuto()
                 && !model.lectureProperty().get();
     }
 }

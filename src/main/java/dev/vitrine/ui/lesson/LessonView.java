@@ -205,6 +205,7 @@ public final class LessonView extends BorderPane {
     private final TitlePage title;
     private final ChallengeStrip challenge;
     private final PuzzleStrip puzzle;
+    private final AutoStatus autoStatus;
     private final ScaledDrawing stage;
     private final Button cause = PanelParts.button("");
     private final DrawingView picture = new DrawingView(new StageLayout());
@@ -239,6 +240,10 @@ public final class LessonView extends BorderPane {
         setId("lesson-view");
         setMinSize(0, 0);
         addTitle();
+        autoStatus = new AutoStatus(model);
+        getChildren().add(autoStatus);
+        model.auto().statusProperty().subscribe(this::requestLayout);
+        model.auto().stateProperty().subscribe(this::requestLayout);
         cause.setId("cause");
         cause.getStyleClass().add(LessonStyles.CAUSE);
         cause.setWrapText(true);
@@ -318,6 +323,14 @@ public final class LessonView extends BorderPane {
         puzzle.maxHeightProperty().bind(heightProperty().multiply(ENDING_SHARE));
         challenge.maxHeightProperty().bind(heightProperty().multiply(ENDING_SHARE));
         ending.maxHeightProperty().bind(heightProperty().multiply(ENDING_SHARE));
+    }
+
+    @Override
+    protected void layoutChildren() {
+        super.layoutChildren();
+        if (autoStatus.isVisible()) {
+            autoStatus.place(getLayoutBounds(), getBottom().getLayoutY());
+        }
     }
 
     private void addTitle() {
@@ -414,11 +427,6 @@ public final class LessonView extends BorderPane {
     /// The glossary beside the stage.
     public GlossaryPanel glossary() {
         return glossary;
-    }
-
-    /// The switch that lets the lesson play by itself.
-    public Node autoSwitch() {
-        return header.autoSwitch();
     }
 
     /// The menu of the languages, on the first screen.

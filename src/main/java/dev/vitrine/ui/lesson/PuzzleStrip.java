@@ -100,6 +100,9 @@ final class PuzzleStrip extends Strip {
         buttons.setAlignment(Pos.BOTTOM_RIGHT);
         main.managedProperty().bind(main.visibleProperty());
         fill(new VBox(GAP, scroll, below), buttons);
+        hideDuringAuto(buttons);
+        hideDuringAuto(moves);
+        model.auto().announcementProperty().subscribe(this::arrange);
         puzzle.lessonProperty().subscribe(this::begin);
         model.languageProperty().subscribe(this::begin);
         for (Observable each : puzzle.changes()) {
@@ -137,7 +140,7 @@ final class PuzzleStrip extends Strip {
         if (lesson == null || lesson.isChallenge() != puzzle.isPreventing()) {
             return;
         }
-        PuzzleTexts texts = PuzzleTexts.of(lesson, puzzle, test);
+        PuzzleTexts texts = withAnnouncement(PuzzleTexts.of(lesson, puzzle, test));
         boolean isPassed = puzzle.isPreventing() && test.stateProperty().get() == State.PASSED;
         status.setText(texts.status());
         status.pseudoClassStateChanged(GOOD, puzzle.isWon() || isPassed);
@@ -166,6 +169,19 @@ final class PuzzleStrip extends Strip {
                         + (main.isVisible()
                                 ? " " + main.getText() + ": " + keyHint.getText() + "."
                                 : ""));
+    }
+
+    /// A move or a setting of *Auto* takes the large sentence, and the goal moves below it.
+    private PuzzleTexts withAnnouncement(PuzzleTexts texts) {
+        boolean isChoosing =
+                puzzle.isPreventing()
+                        ? test.stateProperty().get() == State.CHANGING
+                        : puzzle.isSolving();
+        String sentence = announcementOr(texts.sentence());
+        return !isChoosing || sentence.equals(texts.sentence())
+                ? texts
+                : new PuzzleTexts(
+                        texts.status(), sentence, texts.sentence() + "\n" + texts.more(), null);
     }
 
     private void showMoves(List<PuzzleAttempt.Made> now) {

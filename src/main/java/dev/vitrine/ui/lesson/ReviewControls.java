@@ -65,6 +65,7 @@ final class ReviewControls extends HBox {
                         model.stepProperty(),
                         model.questionProperty(),
                         model.lectureProperty(),
+                        model.auto().stateProperty(),
                         model.diagnosis().hiddenProperty(),
                         review.earlierProperty(),
                         review.replayableProperty())) {
@@ -96,6 +97,8 @@ final class ReviewControls extends HBox {
         Phase phase = model.phaseProperty().get();
         boolean isLesson = phase == Phase.RUNNING || phase == Phase.FINISHED;
         show(this, isLesson && model.welcomeProperty().get() == null);
+        // They keep their room, so that nothing moves under a click that pauses Auto.
+        setVisible(isManaged() && !model.auto().isPlaying());
         boolean isHidden = model.diagnosis().isHidden();
         boolean isFirst = (model.isAtFirstStep() && !model.isAfterVote()) || isHidden;
         if (isFirst) {

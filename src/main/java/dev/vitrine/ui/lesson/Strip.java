@@ -56,6 +56,17 @@ abstract class Strip extends GridPane {
         add(buttons, 1, 0);
     }
 
+    /// The node keeps its room, so that nothing moves under a click that pauses *Auto*.
+    final void hideDuringAuto(Node controls) {
+        model.auto().stateProperty().subscribe(_ -> controls.setVisible(!model.auto().isPlaying()));
+    }
+
+    /// The action that *Auto* has announced last, or else this sentence.
+    final String announcementOr(String sentence) {
+        String announcement = model.auto().announcementProperty().get();
+        return announcement.isEmpty() ? sentence : announcement;
+    }
+
     /// Does what the main button says.
     abstract void act();
 

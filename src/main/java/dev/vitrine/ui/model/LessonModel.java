@@ -136,7 +136,7 @@ public final class LessonModel {
     private final ChallengeModel challenge = new ChallengeModel();
     private final PuzzleModel puzzle = new PuzzleModel(challenge);
     private final BooleanProperty halfSpeed = new SimpleBooleanProperty(this, "halfSpeed");
-    private final BooleanProperty auto = new SimpleBooleanProperty(this, "auto");
+    private final AutoModel auto = new AutoModel();
     private final BooleanProperty lecture = new SimpleBooleanProperty(this, "lecture");
     private final ObjectProperty<@Nullable Lesson> lesson =
             new SimpleObjectProperty<>(this, "lesson");
@@ -272,6 +272,11 @@ public final class LessonModel {
         return chapter.get() == 1 && step.get() == 1;
     }
 
+    /// The turn that the student is asked to do; null for none, and while *Auto* does it.
+    public @Nullable Turn studentsTurn() {
+        return auto.isPlaying() ? null : turn.get();
+    }
+
     /// The references whose text the student reads now.
     public List<Reference> shownReferences() {
         if (challenge.challenge() != null) {
@@ -287,7 +292,7 @@ public final class LessonModel {
             return references.in(result);
         }
         ShownQuestion asked = question.get();
-        Turn due = turn.get();
+        Turn due = studentsTurn();
         String first = asked == null || asked.right() == null ? narration.get() : "";
         String second =
                 due != null ? due.text() : asked != null && asked.waits() ? asked.text() : "";
@@ -567,8 +572,7 @@ public final class LessonModel {
         return halfSpeed;
     }
 
-    /// Whether the lesson plays by itself.
-    public BooleanProperty autoProperty() {
+    public AutoModel auto() {
         return auto;
     }
 

@@ -118,13 +118,6 @@ public record Offer(String id, String text, String refusal, String note, Effect 
         return new Offer(id, text, refusal, sentences, new Question(effect));
     }
 
-    /// The same without its question.
-    public Offer agreed() {
-        return effect instanceof Question(Effect then)
-                ? new Offer(id, text, refusal, note, then)
-                : this;
-    }
-
     public boolean isPossible() {
         return refusal.isEmpty();
     }

@@ -28,6 +28,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /// The window's access to the current session. The user's commands run in the background, in the
 /// order of one [CommandQueue]. All methods are for the JavaFX thread.
@@ -37,6 +38,8 @@ public final class CurrentSession {
     private final TimeTravel travel;
     private final Undo undo = new Undo();
     private final CommandQueue queue;
+
+    private Supplier<Optional<String>> guard = Optional::empty;
 
     /// Commands read it in the background.
     private volatile @Nullable Session session;
@@ -64,6 +67,11 @@ public final class CurrentSession {
     /// while a cluster starts. Every command gets its session here.
     public Optional<Session> controls() {
         return travel.isPast() ? Optional.empty() : Optional.ofNullable(session);
+    }
+
+    /// @param guard gives a sentence while the shown view refuses all commands
+    public void setGuard(Supplier<Optional<String>> guard) {
+        this.guard = guard;
     }
 
     public void replace(@Nullable Session next) {
@@ -99,11 +107,15 @@ public final class CurrentSession {
     }
 
     private Optional<Session> ready() {
-        return controls().filter(now -> !now.isReplaying());
+        return controls().filter(now -> !now.isReplaying() && guard.get().isEmpty());
     }
 
     /// Why [#ready] is empty, in a sentence.
     private String rejection() {
+        Optional<String> guarded = guard.get();
+        if (guarded.isPresent()) {
+            return guarded.get();
+        }
         if (travel.isOver()) {
             return say("This is a recorded run and can't be changed.");
         }

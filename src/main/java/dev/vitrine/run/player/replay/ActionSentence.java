@@ -11,13 +11,13 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /// Says what a step is going to do, in the language of the window.
-final class ActionSentence {
+public final class ActionSentence {
     private static final int SENTENCES_MAX = 2;
 
     private ActionSentence() {}
 
     /// For actions that do not belong together; empty for none.
-    static String of(List<Action> actions, Snapshot then) {
+    public static String of(List<Action> actions, Snapshot then) {
         return joined(each(actions, then));
     }
 

@@ -1,0 +1,49 @@
+package dev.vitrine.ui;
+
+import dev.vitrine.ui.course.AutoPlay;
+import dev.vitrine.ui.course.LessonLayout;
+import dev.vitrine.ui.course.LessonList;
+import dev.vitrine.ui.lecture.Lecture;
+
+import javafx.beans.property.BooleanProperty;
+
+import java.nio.file.Path;
+import java.util.List;
+
+/// Gives *Auto* the parts of the window around the lesson.
+record AutoRoom(
+        LessonLayout layout,
+        CourseSwitch course,
+        Overlays overlays,
+        Lecture lecture,
+        LessonList list)
+        implements AutoPlay.Room {
+    @Override
+    public BooleanProperty titleShownProperty() {
+        return layout.view().titleShownProperty();
+    }
+
+    @Override
+    public BooleanProperty frozenProperty() {
+        return layout.frozenProperty();
+    }
+
+    @Override
+    public void showLesson() {
+        overlays.hide();
+        course.hide();
+        lecture.endDarkness();
+        layout.view().glossary().openProperty().set(false);
+        layout.open();
+    }
+
+    @Override
+    public void askToDiscardMoves(Runnable then) {
+        overlays.askToDiscardMoves(then);
+    }
+
+    @Override
+    public List<Path> lessonsOfCourse() {
+        return list.lessonsOfOwnCourse();
+    }
+}

@@ -1,0 +1,64 @@
+package dev.vitrine.ui.course;
+
+import dev.vitrine.ui.course.ProgressEvent.Achievement;
+import dev.vitrine.ui.course.ProgressEvent.Answered;
+import dev.vitrine.ui.course.ProgressEvent.Finished;
+import dev.vitrine.ui.course.ProgressEvent.GoalReached;
+import dev.vitrine.ui.course.ProgressEvent.Solved;
+import dev.vitrine.ui.course.ProgressEvent.StepReached;
+import dev.vitrine.ui.course.ProgressEvent.Tested;
+import dev.vitrine.ui.model.AutoModel;
+
+/// Knows which steps *Auto* has played, and so which achievements are the student's. A challenge
+/// and each half of a puzzle count as one step. On the JavaFX thread.
+final class AutoWork {
+    private final AutoModel auto;
+    private boolean isStepPlayed;
+    private boolean wasPlayingAtStepStart;
+
+    AutoWork(AutoModel auto) {
+        this.auto = auto;
+    }
+
+    /// A lesson, a challenge or a half of a puzzle starts.
+    void reset() {
+        auto.playedStepsProperty().set(0);
+        beginStep();
+    }
+
+    private void beginStep() {
+        isStepPlayed = false;
+        wasPlayingAtStepStart = auto.isPlaying();
+    }
+
+    /// *Auto* has acted in place of the student.
+    void onAction() {
+        if (!isStepPlayed) {
+            isStepPlayed = true;
+            auto.playedStepsProperty().set(auto.playedStepsProperty().get() + 1);
+        }
+    }
+
+    /// *Auto* has only confirmed, for example with *Continue*. A step that the student has begun
+    /// stays the student's.
+    void onConfirmation() {
+        if (wasPlayingAtStepStart) {
+            onAction();
+        }
+    }
+
+    /// Call it once for each achievement, in order.
+    ///
+    /// @return whether it is the student's
+    boolean attribute(Achievement achievement) {
+        return switch (achievement) {
+            // Auto gives no answers, and runs no program.
+            case Answered _, Tested _ -> true;
+            case StepReached _ -> {
+                beginStep();
+                yield !auto.isPlaying();
+            }
+            case Finished _, GoalReached _, Solved _ -> !isStepPlayed;
+        };
+    }
+}
