@@ -99,7 +99,7 @@ public final class KeptPictures {
     /// @param name of a new picture
     private Variation variation(String name) {
         return steps.keptName(name)
-                .map(stored::get)
+                .map(each -> stored.get(each))
                 .orElse(Variation.NONE)
                 .and(found.getOrDefault(name, Variation.NONE));
     }
@@ -222,7 +222,8 @@ public final class KeptPictures {
 
     private List<String> leftOver() {
         SortedSet<String> names = kept.names();
-        results.keySet().forEach(name -> steps.keptName(name).ifPresent(names::remove));
+        results.keySet()
+                .forEach(name -> steps.keptName(name).ifPresent(each -> names.remove(each)));
         return hasLeftOvers ? List.copyOf(names) : List.of();
     }
 

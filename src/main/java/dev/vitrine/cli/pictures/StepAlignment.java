@@ -60,8 +60,8 @@ final class StepAlignment {
         /// The first line that its student reads.
         String quote() {
             return List.of("-ask", "-before", "").stream()
-                    .filter(texts::containsKey)
-                    .map(texts::get)
+                    .filter(name -> texts.containsKey(name))
+                    .map(name -> texts.get(name))
                     .flatMap(text -> text.words().stream())
                     .findFirst()
                     .map(line -> " (\"" + line + "\")")

@@ -47,7 +47,7 @@ public record LeaderMoves(Administrator administrator) {
                     elections.add(id);
                     if (place > 0) {
                         List<Integer> reordered = new ArrayList<>(replicas);
-                        reordered.addFirst(reordered.remove(place));
+                        reordered.addFirst(reordered.remove(/* index */ place));
                         during.put(id, reordered);
                         after.put(id, replicas);
                     }

@@ -1,5 +1,6 @@
 package dev.vitrine.engine.coordinator;
 
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -30,7 +31,7 @@ public final class OpenWrites {
         open.remove(write);
         apply.run();
         while (!waiting.isEmpty() && (open.isEmpty() || open.first() > waiting.firstKey())) {
-            waiting.remove(waiting.firstKey()).run();
+            Objects.requireNonNull(waiting.pollFirstEntry()).getValue().run();
         }
     }
 
