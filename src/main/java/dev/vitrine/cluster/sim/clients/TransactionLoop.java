@@ -267,13 +267,6 @@ final class TransactionLoop {
                     fenced();
                     return false;
                 }
-                if (error == Errors.INVALID_TXN_STATE
-                        && api == ApiKeys.TXN_OFFSET_COMMIT
-                        && !leavesAdding()) {
-                    // A marker arrived while the broker verified the transaction, as for a batch.
-                    abort(true);
-                    return false;
-                }
                 if (TransactionMessages.isReplaced(error, epoch)) {
                     fenced();
                     return false;

@@ -43,7 +43,8 @@ public final class TransactionCheck {
 
     /// @param then called once, now or later: with NONE when a batch of the producer may be
     ///   appended at once, otherwise with INVALID_PRODUCER_EPOCH, INVALID_TXN_STATE,
-    ///   TRANSACTION_ABORTABLE or another error of the coordinator
+    ///   TRANSACTION_ABORTABLE, another error of the coordinator, or NOT_LEADER_OR_FOLLOWER if the
+    ///   broker has lost the partition meanwhile
     public void run(
             ProducerClaim claim, Partition partition, Client client, Consumer<Errors> then) {
         boolean adds = client == Client.LEAVES_ADDING;
@@ -66,6 +67,10 @@ public final class TransactionCheck {
                 error -> {
                     if (error != Errors.NONE) {
                         then.accept(errorFor(error, client));
+                    } else if (!partition.isLeader()) {
+                        // The log now has the new leader's markers, which say nothing about this
+                        // request.
+                        then.accept(Errors.NOT_LEADER_OR_FOLLOWER);
                     } else if (log.isFenced(producerId, claim.epoch())) {
                         then.accept(Errors.INVALID_PRODUCER_EPOCH);
                     } else if (!adds && log.transactionsEnded(producerId) != ended) {

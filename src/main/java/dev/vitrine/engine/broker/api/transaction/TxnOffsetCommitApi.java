@@ -167,7 +167,11 @@ final class TxnOffsetCommitApi implements Handler {
                         request.transactionalId(), request.producerId(), request.producerEpoch()),
                 partition,
                 TransactionCheck.Client.of(call, ABORTABLE_SINCE, LEAVES_ADDING_SINCE),
-                then);
+                error ->
+                        then.accept(
+                                error == Errors.NOT_LEADER_OR_FOLLOWER
+                                        ? Errors.NOT_COORDINATOR
+                                        : error));
     }
 
     private static TxnOffsetCommitResponseData body(OffsetCommitResult result, ApiRequest call) {
