@@ -65,8 +65,7 @@ public final class LectureKeys {
                     new Row("R", english("show the step again")),
                     new Row("1 … 9  V", english("one more vote, or type the counts")),
                     new Row(english("Backspace"), english("take back the last vote")),
-                    new Row("P", english("freeze the cluster for a question")),
-                    new Row("A", english("let the lesson play by itself, or stop that")),
+                    new Row("P  A", english("freeze the cluster, or switch Auto")),
                     new Row("B  .", english("dark screen, or light again")),
                     new Row("X", english("swap the two screens")));
 
