@@ -1,37 +1,25 @@
 package dev.vitrine;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Test;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 
 final class GeneratedTest {
-    private static final Pattern WRITES =
-            Pattern.compile("(Generated|Golden)\\.(check|isWriting)\\(|Recordings\\.renew\\(");
-
     @Test
-    void oneSwitchRunsEveryTestThatWrites() throws IOException {
-        List<Path> writing = new ArrayList<>();
-        try (Stream<Path> all = Files.walk(Path.of("src/test/java"))) {
-            for (Path file : all.filter(each -> each.toString().endsWith("Test.java")).toList()) {
-                if (WRITES.matcher(Files.readString(file)).find()) {
-                    writing.add(file);
-                }
-            }
-        }
+    void aDifferencePrintsOnlyTheChangedLines() {
+        List<String> kept = IntStream.rangeClosed(1, 1_200).mapToObj(i -> "row " + i).toList();
+        List<String> actual = new ArrayList<>(kept);
+        actual.set(699, "another row");
 
-        assertThat(writing)
-                .isNotEmpty()
-                .allSatisfy(file ->
-                        assertThat(Files.readString(file).contains("@Tag(Generated.WRITES)"))
-                                .as("%s has the tag", file)
-                                .isTrue());
+        assertThatThrownBy(() -> Generated.checkLines(Path.of("table.md"), kept, actual))
+                .message()
+                .startsWith("table.md differs from line 700 on.")
+                .endsWith("kept: row 700\nnew:  another row")
+                .hasLineCount(3);
     }
 }

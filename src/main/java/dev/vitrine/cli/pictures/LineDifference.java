@@ -22,7 +22,7 @@ public final class LineDifference {
     public record Change(String kept, String actual) {}
 
     /// Empty for equal texts.
-    static List<Change> changes(List<String> kept, List<String> actual) {
+    public static List<Change> changes(List<String> kept, List<String> actual) {
         int first = Arrays.mismatch(kept.toArray(), actual.toArray());
         List<Change> changes = new ArrayList<>();
         if (first >= 0) {
@@ -46,7 +46,7 @@ public final class LineDifference {
     }
 
     /// For a terminal. A changed line stands below the one that it replaces.
-    static List<String> lines(List<Change> changes) {
+    public static List<String> lines(List<Change> changes) {
         List<String> all = new ArrayList<>();
         for (Change each : changes) {
             if (!each.kept.isEmpty()) {
