@@ -11,14 +11,15 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import static dev.vitrine.ClassRules.HASHED;
+import static dev.vitrine.ClassRules.ORDER;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
-import com.tngtech.archunit.core.domain.AccessTarget.CodeUnitAccessTarget;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.domain.properties.HasName;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
 
@@ -40,7 +41,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -56,81 +56,18 @@ final class ArchitectureTest {
     /// The packages that run unchanged in the window and in the simulator.
     private static final String[] ENGINE = {"dev.vitrine.engine.."};
 
+    private static final ClassRules RULES = new ClassRules(CLASSES);
     private static final String[] SIMULATOR = {"dev.vitrine.cluster.sim.."};
     private static final String[] ALL = {"dev.vitrine.."};
-
-    private static final String ORDER =
-            "its order differs between JVMs, and a seed must replay a run exactly";
-
-    /// Their order depends on hash codes, which for enums differ in every JVM.
-    private static final List<String> HASHED =
-            of(
-                    "java.util.HashMap",
-                    "java.util.HashSet",
-                    "java.util.IdentityHashMap",
-                    "java.util.WeakHashMap");
-
-    @TestFactory
-    Stream<DynamicTest> engineKnowsNoOutsideWorldButItsEnvironment() {
-        return Stream.of(
-                engineLeavesAlone(
-                        "javafx..", "the picture is drawn from events, never by the engine"),
-                engineLeavesAlone(
-                        "java.util.concurrent..",
-                        "a node runs on one thread, each input to completion, so there is nothing"
-                                + " to guard"),
-                engineLeavesAlone("java.nio.channels..", "a node is given frames by its Transport"),
-                engineLeavesAlone("java.nio.file..", "a node keeps its bytes in its Storage"),
-                engineLeavesAlone("java.net..", "a node is given frames by its Transport"),
-                engineLeavesAlone("java.time..", "time is what the node's Clock says"));
-    }
-
-    @TestFactory
-    Stream<DynamicTest> engineIsTheSameInEveryRun() {
-        String random = "chance comes from the environment's generator, which a seed repeats";
-        String time = "time is what the node's Clock says";
-        String thread = "a node runs on the thread of its driver and starts none";
-        return Stream.of(
-                neverUses(ENGINE, of("java.lang.Thread", "java.lang.ThreadLocal"), thread),
-                neverUses(ENGINE, of("java.util.Timer"), thread),
-                neverUses(
-                        ENGINE,
-                        of("java.util.Random", "java.security.SecureRandom", "java.util.UUID"),
-                        random),
-                neverUses(
-                        ENGINE,
-                        HASHED,
-                        "its order hangs on hashes; LinkedHashMap and TreeMap say theirs"),
-                neverCalls(ENGINE, "java.lang.Math", of("random"), random),
-                neverCalls(ENGINE, "org.apache.kafka.common.Uuid", of("randomUuid"), random),
-                neverCalls(ENGINE, "java.lang.System", of("currentTimeMillis", "nanoTime"), time),
-                neverCalls(ENGINE, "java.lang.System", of("identityHashCode"), ORDER),
-                neverCalls(ENGINE, "java.util.Set", of("of", "copyOf"), ORDER),
-                neverCalls(ENGINE, "java.util.Map", of("of", "ofEntries", "copyOf"), ORDER),
-                neverCalls(
-                        ENGINE,
-                        "java.util.stream.Collectors",
-                        of("toSet", "toUnmodifiableSet", "toUnmodifiableMap"),
-                        ORDER),
-                rule(
-                        noClasses()
-                                .that()
-                                .resideInAnyPackage(ENGINE)
-                                .should()
-                                .accessTargetWhere(collectsIntoAHashMapUnasked())
-                                .because(
-                                        "without a map supplier the map is a HashMap, and "
-                                                + ORDER)));
-    }
 
     @TestFactory
     Stream<DynamicTest> noOrderIsLeftToChance() {
         String drawn = "what is told, drawn or written in its order is another in every JVM";
         return Stream.of(
-                neverUses(SIMULATOR, HASHED, ORDER),
-                neverCalls(ALL, "java.util.Set", of("copyOf"), drawn),
-                neverCalls(ALL, "java.util.Map", of("copyOf", "ofEntries"), drawn),
-                neverCalls(
+                RULES.neverUses(SIMULATOR, HASHED, ORDER),
+                RULES.neverCalls(ALL, "java.util.Set", of("copyOf"), drawn),
+                RULES.neverCalls(ALL, "java.util.Map", of("copyOf", "ofEntries"), drawn),
+                RULES.neverCalls(
                         ALL,
                         "java.util.stream.Collectors",
                         of("toUnmodifiableSet", "toUnmodifiableMap"),
@@ -450,65 +387,6 @@ final class ArchitectureTest {
                 .allSatisfy(room -> assertThat(CLASSES.that(resideInAPackage(room))).isNotEmpty());
     }
 
-    private static DynamicTest engineLeavesAlone(String packages, String reason) {
-        return rule(
-                noClasses()
-                        .that()
-                        .resideInAnyPackage(ENGINE)
-                        .should()
-                        .dependOnClassesThat()
-                        .resideInAPackage(packages)
-                        .because(reason));
-    }
-
-    private static DynamicTest neverUses(String[] rooms, List<String> types, String reason) {
-        DescribedPredicate<HasName> named =
-                DescribedPredicate.describe(
-                        String.join(", ", types), type -> types.contains(type.getName()));
-        return rule(
-                noClasses()
-                        .that()
-                        .resideInAnyPackage(rooms)
-                        .should()
-                        .dependOnClassesThat(named.forSubtype())
-                        .because(reason));
-    }
-
-    private static DynamicTest neverCalls(
-            String[] rooms, String type, List<String> methods, String reason) {
-        DescribedPredicate<HasName> named =
-                DescribedPredicate.describe(
-                        type + " " + String.join(", ", methods),
-                        method -> methods.contains(method.getName()));
-        return rule(
-                noClasses()
-                        .that()
-                        .resideInAnyPackage(rooms)
-                        .should()
-                        .accessTargetWhere(
-                                target(owner(name(type))).and(target(named.forSubtype())))
-                        .because(reason));
-    }
-
-    /// Collectors.toMap with two or three arguments, groupingBy with one or two.
-    private static DescribedPredicate<JavaAccess<?>> collectsIntoAHashMapUnasked() {
-        return DescribedPredicate.describe(
-                "Collectors.toMap or groupingBy without a map supplier",
-                access ->
-                        access.getTargetOwner().getName().equals("java.util.stream.Collectors")
-                                && switch (access.getTarget().getName()) {
-                                    case "toMap", "groupingBy" ->
-                                            access.getTarget()
-                                                            instanceof
-                                                            CodeUnitAccessTarget collector
-                                                    && collector.getRawParameterTypes().stream()
-                                                            .noneMatch(type ->
-                                                                    type.isEquivalentTo(
-                                                                            Supplier.class));
-                                    default -> false;
-                                });
-    }
-
     private static DescribedPredicate<JavaClass> outside(String... packages) {
         return DescribedPredicate.not(resideInAnyPackage(packages));
     }
@@ -527,7 +405,7 @@ final class ArchitectureTest {
     }
 
     private static DynamicTest rule(ArchRule rule) {
-        return DynamicTest.dynamicTest(rule.getDescription(), () -> check(rule));
+        return RULES.test(rule);
     }
 
     private static void check(ArchRule rule) {
