@@ -41,7 +41,9 @@
     <!-- Whether the tests that go through many cases take all of them: see Sweep.java. -->
     <sweeps>part</sweeps>
     <tests.excluded.too/>
-    <tests.jvm>-Xmx2g -Xmn512m -XX:+UseParallelGC -XX:ReservedCodeCacheSize=256m -Duser.timezone=UTC -Dorg.slf4j.simpleLogger.log.dev.vitrine=off --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Djava.util.logging.config.file=src/test/logging.properties -Dglass.platform=Headless -Dprism.order=sw</tests.jvm>
+    <tests.jvm>-Xmx2g -Xmn512m -XX:+UseParallelGC -XX:ReservedCodeCacheSize=256m -Duser.timezone=UTC -Dorg.slf4j.simpleLogger.log.dev.vitrine=off --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Djava.util.logging.config.file=src/test/logging.properties ${tests.screen} -Dprism.order=sw</tests.jvm>
+    <!-- The windows of the tests need no display. The profile show changes that. -->
+    <tests.screen>-Dglass.platform=Headless</tests.screen>
     <tests.order>alphabetical</tests.order>
     <!-- A second folder with tests, in the profile conformance. -->
     <tests.more>src/test/java</tests.more>
@@ -888,6 +890,18 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- -Dshow: the tests open their windows on the screen, and move the real mouse. -->
+      <id>show</id>
+      <activation>
+        <property><name>show</name></property>
+      </activation>
+      <properties>
+        <tests.screen/>
+        <!-- One JVM, because there is one mouse. -->
+        <tests.forksPerCore>0</tests.forksPerCore>
+      </properties>
+    </profile>
     <profile>
       <!-- mvn -q verify -Pall: also the formatter, Error Prone, the tests with @Tag("slow") and the archive. -->
       <id>all</id>

@@ -84,7 +84,8 @@ public final class Golden {
         return Optional.of(difference.pixelsInTile() + " pixels of one tile differ in " + out);
     }
 
-    private static void writeSmall(BufferedImage picture, Path file) throws IOException {
+    /// With the strongest compression, for a picture that is committed.
+    public static void writeSmall(BufferedImage picture, Path file) throws IOException {
         ImageWriter writer = ImageIO.getImageWritersByFormatName("png").next();
         ImageWriteParam strongest = writer.getDefaultWriteParam();
         strongest.setCompressionMode(ImageWriteParam.MODE_EXPLICIT);

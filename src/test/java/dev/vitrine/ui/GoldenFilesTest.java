@@ -2,6 +2,8 @@ package dev.vitrine.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.cli.pictures.KeptScreenshots;
+
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -33,20 +35,25 @@ class GoldenFilesTest {
                 .isLessThan(BYTES_MAX);
     }
 
-    /// A test that compares pictures has the whole name of each in quotes.
     @Test
     void everyPictureBelongsToATest() throws IOException {
+        assertAllAreUsed(Golden.GOLDENS, "Golden.check");
+        assertAllAreUsed(KeptScreenshots.KEPT, "compareScreenshot");
+    }
+
+    /// A test that compares pictures has the whole name of each in quotes.
+    private static void assertAllAreUsed(Path folder, String call) throws IOException {
         StringBuilder tests = new StringBuilder();
         for (Path file : files(Path.of("src/test/java/dev/vitrine"))) {
             String source = Files.readString(file);
-            if (source.contains("Golden.check")) {
+            if (source.contains(call)) {
                 tests.append(source);
             }
         }
 
-        assertThat(files(Golden.GOLDENS))
-                .map(file -> Golden.GOLDENS.relativize(file).toString())
-                .map(name -> name.replaceFirst("\\.png$", ""))
+        assertThat(files(folder))
+                .map(file -> folder.relativize(file).toString())
+                .map(name -> name.replaceFirst("\\.(png|txt)$", ""))
                 .filteredOn(name -> tests.indexOf('"' + name + '"') < 0)
                 .as("pictures that no test uses")
                 .isEmpty();

@@ -361,7 +361,7 @@ final class OpenWindow implements AutoCloseable {
     }
 
     /// Looks in this window and its open menus. Both layouts have some ids.
-    private Optional<Node> enabled(String query) {
+    Optional<Node> enabled(String query) {
         return Window.getWindows().stream()
                 .filter(each -> each == stage || each instanceof PopupWindow)
                 .flatMap(each ->

@@ -17,7 +17,8 @@ final class QuickCourse {
 
     private QuickCourse() {}
 
-    /// @param shipped the ids of lessons of Vitrine's course that it has, too
+    /// @param shipped the ids of further lessons, of Vitrine's course or in
+    ///   `src/test/resources/quick`
     static LessonLibrary in(Path folder, String... shipped) throws IOException {
         List<String> files =
                 new ArrayList<>(
@@ -31,8 +32,14 @@ final class QuickCourse {
                                 "programs",
                                 "pictures",
                                 "de"));
-        Stream.of(shipped).forEach(id -> files.add(id + ".json"));
         Files.createDirectories(folder);
+        for (String id : shipped) {
+            if (Files.exists(QUICK.resolve(id + ".json"))) {
+                copy(id, folder.resolve(id + ".json"));
+            } else {
+                files.add(id + ".json");
+            }
+        }
         for (String name : files) {
             try (Stream<Path> all = Files.walk(SHIPPED.resolve(name))) {
                 for (Path each :

@@ -33,10 +33,12 @@ import javafx.stage.Stage;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
+import java.util.function.Consumer;
 
 /// A window, and the way of tests to its parts. On the JavaFX thread.
 final class WindowParts implements AutoCloseable {
     private final VitrineWindow window;
+    private final @Nullable Consumer<FreePlay> first;
 
     /// A window whose user has opened all panels.
     WindowParts(StartOptions options, WindowPreferences preferences, LessonLibrary library) {
@@ -44,17 +46,24 @@ final class WindowParts implements AutoCloseable {
             preferences.open(panel, true);
         }
         window = new VitrineWindow(options, preferences, library);
+        first = null;
     }
 
     /// A window with the panels that its preferences have.
     WindowParts(VitrineWindow window) {
+        this(window, null);
+    }
+
+    /// @param first starts something else than the window's options say; null for nothing
+    WindowParts(VitrineWindow window, @Nullable Consumer<FreePlay> first) {
         this.window = window;
+        this.first = first;
     }
 
     /// Shows the window and starts the cluster.
     void open(Stage on) {
         on.setUserData(this);
-        window.open(on, null);
+        window.open(on, first);
     }
 
     /// Shows the events of a hub, without a cluster for commands.

@@ -341,7 +341,8 @@ public final class RunView implements AutoCloseable {
         show(now(), travel.mark().map(RunSpan.Mark::ms).orElse(now().atMs()));
     }
 
-    private void frame(long frameMs) {
+    /// A frame begins. Only for a caller with its own frame clock, after [#stop].
+    public void frame(long frameMs) {
         travel.player().frame(frameMs);
         model.frame(frameMs);
         stage.frame(frameMs);

@@ -35,7 +35,7 @@ import java.util.Optional;
 public final class StillSnapshots {
     /// How long nothing must change, in the cluster's time. With classroom timings, followers learn
     /// the high watermark and consumers commit every half second.
-    private static final long QUIET_MS = 1_000;
+    public static final long QUIET_MS = 1_000;
 
     /// The longest wait after a step, for all its pictures together. In the cluster's time at its
     /// normal speed.
@@ -179,7 +179,7 @@ public final class StillSnapshots {
     }
 
     /// How far nodes, logs, clients and groups are.
-    private static List<Object> progress(Snapshot now) {
+    public static List<Object> progress(Snapshot now) {
         List<Object> parts = new ArrayList<>();
         parts.add(now.controller());
         parts.add(now.rights());

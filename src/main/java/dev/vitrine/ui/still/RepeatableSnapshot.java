@@ -10,10 +10,10 @@ import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
 import java.util.List;
 
 /// Removes from a snapshot what the stage of free play would show differently in each run.
-final class RepeatableSnapshot {
+public final class RepeatableSnapshot {
     private RepeatableSnapshot() {}
 
-    static Snapshot of(Snapshot now) {
+    public static Snapshot of(Snapshot now) {
         return new Snapshot(
                 now.atMs(),
                 now.controller(),
