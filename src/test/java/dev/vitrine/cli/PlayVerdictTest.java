@@ -251,6 +251,7 @@ final class PlayVerdictTest {
     }
 
     @Test
+    @Tag("slow")
     void aReportThatCannotBeWrittenLeavesNoOtherThatSaysPassed() throws IOException {
         fillDiskAt("report.html");
 

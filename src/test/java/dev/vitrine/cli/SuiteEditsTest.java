@@ -11,6 +11,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -56,6 +58,34 @@ final class SuiteEditsTest {
     private static void assertPasses(Object... arguments) {
         PlayRun run = PlayRun.of(arguments);
         assertThat(run.exit()).as("%s", run).isZero();
+    }
+
+    /// The commands of the README, one after the other.
+    @Test
+    void aChangeFailsWithItsPicturesUntilItIsAccepted() throws IOException {
+        Path page = folder.resolve("report.html");
+        assertPasses(write("a", MORNING), "--shots", kept());
+        String before = address(kept().resolve("1.1.png"));
+        Path changed = write("a", EVENING);
+
+        PlayRun run = PlayRun.of(changed, "--compare", kept(), "--report", page);
+
+        assertThat(run.exit()).isEqualTo(1);
+        assertThat(run.out()).contains("0 of 1 picture matched");
+        assertThat(run.err()).contains("kept: It is morning.", "new:  It is evening.");
+        String after = address(kept().resolve("1.1.actual.png"));
+        assertThat(List.of("alt=\"Kept\" src=\"" + before, "alt=\"New\" src=\"" + after))
+                .as("the pictures of the report")
+                .map(Files.readString(page)::contains)
+                .containsOnly(true);
+
+        assertPasses(changed, "--compare", kept(), "--accept");
+        assertThat(kept().resolve("1.1.txt")).content().contains("It is evening.");
+    }
+
+    private static String address(Path picture) throws IOException {
+        return "data:image/png;base64,"
+                + Base64.getEncoder().encodeToString(Files.readAllBytes(picture));
     }
 
     @Tag("slow")

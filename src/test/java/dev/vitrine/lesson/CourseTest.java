@@ -6,6 +6,7 @@ import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.file.LessonLibrary;
 
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -355,6 +356,7 @@ final class CourseTest {
     /// A name stays if the lesson shows it in the output of a command or in an ACL, or if it names
     /// a protocol.
     @Test
+    @Tag("slow")
     void germanPicturesHaveGermanNames() {
         Map<String, Set<String>> real =
                 Map.of(

@@ -15,29 +15,31 @@ import org.testfx.api.FxRobot;
 
 import java.nio.file.Path;
 
-/// A student finishes a lesson with one question, and finds it stored on the next day.
+/// A student begins a lesson, finishes it on the next day, and finds it stored.
 @Tag(Generated.WRITES)
 final class FinishALessonTest {
     private final FxRobot robot = new FxRobot();
 
     @Test
-    void theLessonIsDoneAfterARestart(@TempDir Path home) {
+    void theLessonGoesOnAndIsStored(@TempDir Path home) {
         try (TestWindow window = TestWindow.inLesson("lesson-1", home)) {
-            window.awaitText("#main-button", "Show me");
             robot.clickOn(window.control("#main-button"));
             window.awaitText("#main-button", "Continue");
             robot.type(KeyCode.SPACE);
-
+            window.awaitText("#question-text", "How many orders");
+        }
+        try (TestWindow window = TestWindow.onFirstScreen(home)) {
+            window.awaitText("#lesson-lesson-1", "step 2 of 2");
+            robot.clickOn(window.control("#lesson-lesson-1"));
             robot.clickOn(window.control("#answer-1"));
             robot.clickOn(window.control("#main-button"));
             window.awaitText("#verdict", "Right: Two.");
             window.awaitText("#main-button", "Continue");
             robot.type(KeyCode.SPACE);
-
             window.awaitText("#ending", "You predicted 1 of 1.");
             window.compareScreenshot("lesson-finished");
-        }
-        try (TestWindow window = TestWindow.onFirstScreen(home)) {
+
+            robot.clickOn(window.control("#to-lessons"));
             window.awaitText("#lesson-lesson-1", "done");
             assertThat(window.handIn().finished()).containsExactly("lesson-1");
             assertThat(window.handIn().answers())

@@ -22,6 +22,7 @@ final class WinAPuzzleTest {
         try (TestWindow window = TestWindow.inLesson("one-copy-less", home)) {
             window.awaitText("#puzzle-status", "3 moves left");
             window.sendOrders(3);
+            window.compareScreenshot("puzzle-begun");
 
             robot.clickOn(window.onStage("kill-3"));
             window.awaitText("#puzzle-status", "Goal reached. Time has stopped.");

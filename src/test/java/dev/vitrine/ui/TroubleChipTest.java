@@ -15,6 +15,7 @@ import javafx.scene.AccessibleRole;
 import javafx.scene.Parent;
 import javafx.scene.control.MenuButton;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -114,6 +115,7 @@ final class TroubleChipTest {
 
     @ParameterizedTest
     @CsvSource({"900, false", "1280, false", "1440, true"})
+    @Tag("slow")
     void itFitsAmongTheOthers(int width, boolean projector) {
         List<String> faults =
                 in(

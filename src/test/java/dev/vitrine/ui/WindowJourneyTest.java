@@ -31,6 +31,7 @@ final class WindowJourneyTest {
     }
 
     @Test
+    @Tag("slow")
     void producerGoesOnWhenItsLeaderIsKilled() {
         open.addOrdersAndAProducer();
         Await.until("records acknowledged", () -> acknowledged() >= 10);

@@ -101,7 +101,7 @@ final class SimulationTest {
 
     /// A sample for the short test run.
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, ShareOptions.FIRST_SEED})
+    @ValueSource(longs = {1, ShareOptions.FIRST_SEED})
     void clusterUnderFaultsKeepsItsPromises(long seed) {
         assertThat(Simulation.run(seed).totals().acknowledged()).isPositive();
     }

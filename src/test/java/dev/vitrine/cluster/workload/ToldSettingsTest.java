@@ -14,6 +14,7 @@ import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -239,6 +240,7 @@ final class ToldSettingsTest {
 
     @ParameterizedTest
     @CsvSource({"en, false", "en, true", "de, false", "de, true"})
+    @Tag("slow")
     void settingIsToldBeforeTheQuestionThatItDecides(String language, boolean isOnPaper) {
         Set<String> untold = new TreeSet<>();
         for (Lesson lesson : lessons(language)) {

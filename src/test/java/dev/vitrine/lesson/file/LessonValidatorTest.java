@@ -70,6 +70,7 @@ final class LessonValidatorTest {
 
     @ParameterizedTest
     @MethodSource("shipped")
+    @Tag("slow")
     void shippedFilesHaveNoWarnings(Path file) {
         assertThat(LessonValidator.read(file).warnings()).isEmpty();
     }

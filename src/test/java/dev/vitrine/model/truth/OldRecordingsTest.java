@@ -10,6 +10,7 @@ import dev.vitrine.model.projection.finding.Finding;
 import dev.vitrine.model.projection.finding.Findings;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -24,6 +25,7 @@ final class OldRecordingsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"run", "run-5", "run-6", "run-7", "run-11", "4dede6e0/run", "fd9cc765/run"})
+    @Tag("slow")
     void noClientIsBlamedAndNoPositionIsInvented(String name) {
         Set<Finding.Kind> kinds = EnumSet.noneOf(Finding.Kind.class);
         Set<String> clients = new HashSet<>();

@@ -2,6 +2,7 @@ package dev.vitrine.picture.gallery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.engine.event.Event;
 import dev.vitrine.engine.event.Reason;
 import dev.vitrine.engine.event.TopicPartition;
@@ -25,7 +26,7 @@ import java.util.stream.LongStream;
 /// A text refers to more signs than a low row has lines for.
 final class FullRowTest extends GridLesson {
 
-    private static final int SEEDS = 100;
+    private static final int SEEDS = Sweep.of(100, 10);
 
     static LongStream seeds() {
         return LongStream.range(0, SEEDS);

@@ -2,6 +2,7 @@ package dev.vitrine.picture.gallery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.engine.event.Event;
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.lesson.Lesson;
@@ -37,7 +38,7 @@ import java.util.stream.LongStream;
 
 /// On random clusters, the row that a text names has its records, their offsets and its marks.
 final class NamedRowTest {
-    private static final int SEEDS = 60;
+    private static final int SEEDS = Sweep.of(60, 6);
 
     static LongStream seeds() {
         return LongStream.range(0, SEEDS);
