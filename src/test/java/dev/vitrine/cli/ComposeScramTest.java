@@ -76,18 +76,22 @@ final class ComposeScramTest {
                 "command: [kafka-storage, format, -S, 'SCRAM-SHA-256=[name=ann,password=se cret]']",
                 "entrypoint: [kafka-storage, format]\n"
                     + "command: ['--add-scram=SCRAM-SHA-256=[name=\"ann\",password=\"se cret\"]']",
-                "command: >\n"
-                    + "  sh -c 'kafka-storage format -t $$(kafka-storage random-uuid)\n"
-                    + "  --add-scram \"SCRAM-SHA-256=[name=ann,password=${OF_DOT_ENV}]\"&& start'",
+                """
+                command: >
+                  sh -c 'kafka-storage format -t $$(kafka-storage random-uuid)
+                  --add-scram "SCRAM-SHA-256=[name=ann,password=${OF_DOT_ENV}]"&& start'\
+                """,
                 "command: bash -c \"kafka-storage format -S"
                         + " \\\"SCRAM-SHA-256=[name=ann,password=$$OWN]\\\"; curl -S url\"",
-                "entrypoint: [sh, -c]\n"
-                        + "command:\n"
-                        + "- |\n"
-                        + "  # don't --add-scram SCRAM-SHA-256=[name=old,password=old]\n"
-                        + "  WHO=ann\n"
-                        + "  kafka-storage format \\\n"
-                        + "    --add-scram \"SCRAM-SHA-256=[name=$$WHO,password=$${OF_FILE}]\"",
+                """
+                entrypoint: [sh, -c]
+                command:
+                - |
+                  # don't --add-scram SCRAM-SHA-256=[name=old,password=old]
+                  WHO=ann
+                  kafka-storage format \\
+                    --add-scram "SCRAM-SHA-256=[name=$$WHO,password=$${OF_FILE}]"\
+                """,
                 "command:\n"
                         + "- sh\n"
                         + "- -c\n"
