@@ -11,6 +11,7 @@ import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.ui.common.ScaledRoot;
 import dev.vitrine.ui.common.WindowPreferences;
@@ -158,18 +159,14 @@ public final class TestWindow implements AutoCloseable {
     ///   no such element, the failure lists all ids
     public Point2D onStage(String id) {
         awaitIdle();
+        Drawing drawing = Fx.on(() -> stage().drawing());
+        DrawnElement element = drawing.element(id);
+        if (element == null) {
+            List<String> ids = drawing.elements().stream().map(DrawnElement::id).toList();
+            throw new AssertionError("the stage has no " + id + ", but " + ids);
+        }
         return Fx.on(() -> {
             DrawingView stage = stage();
-            DrawnElement element = stage.drawing().element(id);
-            if (element == null) {
-                throw new AssertionError(
-                        "the stage has no %s, but %s"
-                                .formatted(
-                                        id,
-                                        stage.drawing().elements().stream()
-                                                .map(DrawnElement::id)
-                                                .toList()));
-            }
             Box box = element.bounds();
             return stage.localToScreen(
                     box.x() + Math.min(NAME.getX(), box.width() / 2),
