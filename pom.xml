@@ -37,7 +37,8 @@
     <formatter.directory>${project.build.directory}/formatter</formatter.directory>
     <!-- The short run of the tests. The profile all changes these. -->
     <excludedGroups>slow</excludedGroups>
-    <tests.forksPerCore>1</tests.forksPerCore>
+    <!-- The screenshot tests wait for a live cluster, and another JVM uses the core meanwhile. -->
+    <tests.forksPerCore>1.5</tests.forksPerCore>
     <!-- Whether the tests that go through many cases take all of them: see Sweep.java. -->
     <sweeps>part</sweeps>
     <tests.excluded.too/>

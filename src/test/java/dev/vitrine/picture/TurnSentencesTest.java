@@ -18,6 +18,7 @@ import dev.vitrine.picture.scene.TurnControl;
 import dev.vitrine.support.text.BackToEnglish;
 import dev.vitrine.support.text.Texts;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -43,6 +44,7 @@ final class TurnSentencesTest {
 
     @ParameterizedTest
     @MethodSource("languages")
+    @Tag("slow")
     void sentenceNamesTheButtonsOfItsTurn(String language) {
         LessonLibrary library = LESSONS.in(language);
         Texts.use(library.phrases());

@@ -26,6 +26,7 @@ import javafx.scene.paint.Color;
 import javafx.scene.text.Text;
 import javafx.stage.Stage;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -109,6 +110,7 @@ class TopBarTest {
     }
 
     @Test
+    @Tag("slow")
     void nothingIsCutOffInAnyWidth() {
         List<String> faults =
                 Fx.on(() -> {

@@ -45,6 +45,7 @@ class WindowGoldenTest {
 
     @ParameterizedTest
     @CsvSource({"1280, 720", "1440, 900", "1920, 1080", "3840, 2160"})
+    @Tag("slow")
     void onAProjectorNoLetterOfTheWindowIsBelowAFiftiethOfItsHeight(int width, int height) {
         List<String> small =
                 Fx.on(() -> {

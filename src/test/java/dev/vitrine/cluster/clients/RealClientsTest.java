@@ -162,6 +162,7 @@ class RealClientsTest {
     }
 
     @Test
+    @Tag("slow")
     void commitsSurviveTheDeathOfTheirCoordinator() throws Exception {
         try (LiveCluster kafka = LiveCluster.of(3);
                 KafkaProducer<String, String> producer = kafka.producer();

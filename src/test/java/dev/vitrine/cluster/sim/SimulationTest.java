@@ -107,6 +107,7 @@ final class SimulationTest {
     }
 
     @Test
+    @Tag("slow")
     void theSameSeedMakesTheSameRun() {
         Simulation.Result first = Simulation.run(7);
         assertThat(Simulation.run(7)).isEqualTo(first);

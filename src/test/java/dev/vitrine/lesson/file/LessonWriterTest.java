@@ -33,6 +33,7 @@ import dev.vitrine.lesson.ViewDirective;
 import dev.vitrine.model.fault.Fault;
 import dev.vitrine.model.fault.TimeCommand;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.nio.file.Path;
@@ -42,6 +43,7 @@ import java.util.stream.Gatherers;
 
 final class LessonWriterTest {
     @Test
+    @Tag("slow")
     void writtenLessonIsReadUnchanged() {
         for (Path file : new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH).files()) {
             Lesson lesson = LessonReader.read(file);

@@ -26,6 +26,7 @@ import dev.vitrine.ui.offer.Offers;
 import dev.vitrine.ui.theme.Theme;
 
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -126,6 +127,7 @@ final class SteadyGridTest extends GridLesson {
 
     @ParameterizedTest
     @MethodSource("seeds")
+    @Tag("slow")
     void nothingChangesItsColourOrOrderWhenThingsAreAdded(long seed) {
         Random random = new Random(seed);
         List<String> kinds =

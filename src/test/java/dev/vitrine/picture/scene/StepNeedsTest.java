@@ -6,6 +6,7 @@ import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.file.LessonLibrary;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import java.util.stream.Collectors;
 final class StepNeedsTest {
     /// The layout follows from these needs and from the cluster.
     @Test
+    @Tag("slow")
     void bothLanguagesNeedTheSameStage() {
         LessonLibrary english = new LessonLibrary(Path.of("scenarios"), "en");
         LessonLibrary german = new LessonLibrary(Path.of("scenarios"), "de");

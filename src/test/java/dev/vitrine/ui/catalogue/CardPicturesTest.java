@@ -101,6 +101,7 @@ final class CardPicturesTest {
 
     @ParameterizedTest
     @MethodSource("lessons")
+    @Tag("slow")
     void pictureHasLogsAndItsWordsAndFitsOnTheCard(String id) throws IOException {
         assertThat(Files.size(file(id))).isLessThan(BYTES_MAX);
         for (String language : SHIPPED.languages()) {
