@@ -45,6 +45,7 @@ final class ElementsAreNotReadBackTest {
                     Map.entry(
                             "StageClicks id", "finds the place of a clicked element for its menu"),
                     Map.entry("MovingShapes id", "finds the same element in the other layout"),
+                    Map.entry("StageMotion id", "finds the same element in the other layout"),
                     Map.entry("CardBadge id", "gives it to its note"),
                     Map.entry("GroupColumns id", "counts the cards of a member"),
                     Map.entry("LayoutFaults id", "shows it"),

@@ -134,6 +134,11 @@ final class TextsAreNotReadBackTest {
                             "picture.scene.UndrawnRecords",
                             "the numbers in a lesson's text, to warn its author"),
                     Map.entry("picture.scene.RetryTopics", "the name of a topic"),
+                    Map.entry(
+                            "model.projection.episode.Elections", "the name of the offsets topic"),
+                    Map.entry(
+                            "model.projection.episode.GroupEpisodes",
+                            "Kafka's name of an exception"),
                     Map.entry("picture.motion.MovingShapes", "the numbers in a label, to move it"),
                     Map.entry("picture.logs.CellNames", "the number at the end of a key"),
                     Map.entry("picture.signs.rules.ObstacleRule", "words, to shorten them"),

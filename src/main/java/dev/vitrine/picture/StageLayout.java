@@ -5,6 +5,7 @@ import static dev.vitrine.support.text.Texts.say;
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.model.projection.snapshot.ClusterCounts;
+import dev.vitrine.model.projection.snapshot.Episode;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.frames.CardFit;
@@ -35,6 +36,7 @@ import dev.vitrine.picture.scene.Pulsing;
 import dev.vitrine.picture.scene.ReceivedRecords;
 import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.picture.scene.ReferencedRows;
+import dev.vitrine.picture.scene.ShownPhase;
 import dev.vitrine.picture.scene.StageOptions;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.scene.StepNeeds;
@@ -103,6 +105,9 @@ public final class StageLayout implements DrawingSource {
 
     /// The thing under the pointer or with the keyboard's focus; null for none.
     private @Nullable Subject pointedAt;
+
+    /// The phase of the episode that is played; null for none.
+    private @Nullable ShownPhase phase;
 
     private Snapshot drawnSnapshot = Snapshot.EMPTY;
     private @Nullable ZoomLevel chosen;
@@ -228,6 +233,26 @@ public final class StageLayout implements DrawingSource {
     public void setNeeds(@Nullable StepNeeds needs) {
         this.needs = needs;
         last.forget();
+    }
+
+    /// A broker that fails does so at once, whatever is on its way to it.
+    ///
+    /// @param next null between two episodes
+    /// @return whether the caller must redraw the stage
+    public boolean setPhase(@Nullable ShownPhase next) {
+        ShownPhase before = phase;
+        phase = next;
+        flow.setSlowMotion(ShownPhase.slowdown(next));
+        motion.setSlowdown(ShownPhase.slowdown(next));
+        if (next == null || before == null
+                ? !Objects.equals(next, before)
+                : !next.isLaidOutAs(before)) {
+            last.forget();
+            if (next != null && next.step() == Episode.Step.BROKER_DIES) {
+                flow.catchUpWhenDown(next.episode().broker());
+            }
+        }
+        return !Objects.equals(next, before);
     }
 
     /// Takes the options and the needs of the stage beside this one.
@@ -443,7 +468,8 @@ public final class StageLayout implements DrawingSource {
                 && isAtRest
                 && flow.transfers().isEmpty()
                 && !isPulsing()
-                && !motion.isMoving()) {
+                && !motion.isMoving()
+                && phase == null) {
             return drawn;
         }
         if (lately != null
@@ -451,7 +477,7 @@ public final class StageLayout implements DrawingSource {
                         || last.isReadable(now, input, options.isLesson(), flow.transfers()))) {
             isBehind |= !isStillSo && last.isBehind(now, input, options.isLesson());
             if (!isAtRest || moves(input)) {
-                drawn = motion.show(lately, input, flow.transfers(), measure);
+                drawn = motion.show(lately, input).at(input, flow.transfers(), phase, measure);
             }
             isAtRest = !moves(input);
             return drawn;
@@ -469,6 +495,7 @@ public final class StageLayout implements DrawingSource {
 
     private boolean moves(DrawingInput input) {
         return motion.isMoving()
+                || phase != null
                 || isPulsing()
                 || !flow.transfers().isEmpty()
                 || !input.snapshot().traffic().waiting().isEmpty()
@@ -507,7 +534,7 @@ public final class StageLayout implements DrawingSource {
         shown = there.arrangement().level();
         rested = there;
         motion.take(there, input);
-        return motion.show(there, input, flow.transfers(), measure);
+        return motion.show(there, input).at(input, flow.transfers(), phase, measure);
     }
 
     /// The picture that replaces the brokers, if the step wants one.
@@ -535,7 +562,7 @@ public final class StageLayout implements DrawingSource {
                         List.of(),
                         scroll.logs(),
                         hues,
-                        new ViewState.Attention(showsAllDetails, selection, pointedAt));
+                        new ViewState.Attention(showsAllDetails, selection, pointedAt, phase));
         return new StageScene(snapshot, nowMs, options, needs, viewState, flow.transfers());
     }
 

@@ -16,6 +16,11 @@ public record RecordedRun(Recording recording) implements Run {
         return new RecordedMoment(this, ms, recording.at(events), recording.ledgerAt(ms));
     }
 
+    /// The same with a number of events between two limits. Many events can have the same time.
+    public RecordedMoment at(long ms, long eventsMin, long eventsMax) {
+        return at(ms, Math.max(eventsMin, Math.min(recording.momentAt(ms), eventsMax)));
+    }
+
     @Override
     public RecordedMoment latest() {
         return at(recording.lastMs());

@@ -11,9 +11,11 @@ import dev.vitrine.model.projection.finding.Trouble;
 import dev.vitrine.model.projection.news.Headline;
 import dev.vitrine.model.projection.news.News;
 import dev.vitrine.model.projection.news.NewsFeed;
+import dev.vitrine.model.projection.news.PhaseText;
 import dev.vitrine.model.projection.snapshot.ClusterChange;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.picture.motion.episode.EpisodePlayer;
 import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.support.text.Texts;
 import dev.vitrine.ui.action.OfferActions;
@@ -29,6 +31,7 @@ import dev.vitrine.ui.model.ReferenceModel;
 import dev.vitrine.ui.model.StartingPoint;
 import dev.vitrine.ui.offer.Remedy;
 import dev.vitrine.ui.panel.NewsBar;
+import dev.vitrine.ui.panel.PhaseRow;
 import dev.vitrine.ui.run.RunView;
 import dev.vitrine.ui.run.TimeTravel;
 
@@ -39,6 +42,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -52,6 +56,9 @@ final class NewsActions implements NewsBar.Actions {
     /// How often the colours of the sentence are compared with the stage.
     private static final long COLOURS_MS = 500;
 
+    /// In a narrower bar, only the phase on the screen has its label.
+    private static final double ALL_LABELS_FROM = 1_000;
+
     private final NewsFeed feed = new NewsFeed();
     private final FindingsFeed findings = new FindingsFeed();
     private final RunView view;
@@ -64,7 +71,14 @@ final class NewsActions implements NewsBar.Actions {
     private final ReferenceModel phrases = new ReferenceModel();
     private String sentence = "";
     private long colouredAtMs;
-    private final NewsBar bar = new NewsBar(this);
+    private final EpisodePlayer episodes;
+    private final PhaseRow phases;
+    private final NewsBar bar;
+    private final SentenceTimer timer = new SentenceTimer();
+
+    /// The text of a phase while it is in the bar; otherwise null.
+    private @Nullable PhaseText phaseText;
+
     private final Region pastFrame = new Region();
     private @Nullable Headline headline;
     private @Nullable Remedy remedy;
@@ -85,6 +99,9 @@ final class NewsActions implements NewsBar.Actions {
         this.lessons = lessons;
         this.list = list;
         this.tabs = tabs;
+        episodes = view.travel().episodes();
+        phases = new PhaseRow("phases", episodes);
+        bar = new NewsBar(this, phases);
         pastFrame.setId("past-frame");
         pastFrame.getStyleClass().add("v-past-frame");
         pastFrame.setMouseTransparent(true);
@@ -100,7 +117,43 @@ final class NewsActions implements NewsBar.Actions {
         return pastFrame;
     }
 
+    /// @param frameMs the pulse's time
+    void frame(long frameMs) {
+        phases.update(true, bar.getWidth() < ALL_LABELS_FROM);
+        if (timer.frame(frameMs) || !Objects.equals(phaseText, episodes.text().orElse(null))) {
+            show();
+        }
+    }
+
+    /// Whether the sentence has had its time.
+    boolean isRead() {
+        return timer.isRead();
+    }
+
     void show() {
+        boolean followsPhase = phaseText != null;
+        phaseText = episodes.text().orElse(null);
+        pastFrame.setVisible(!time().isEmpty() && !view.travel().isOver());
+        if (phaseText == null) {
+            showHeadline(followsPhase);
+        } else {
+            show(phaseText);
+        }
+        followColours(view.model().moment().atMs());
+    }
+
+    private void show(PhaseText text) {
+        var _ = timer.offer(text.text().template(), true);
+        headline = null;
+        remedy = null;
+        remedyOf = null;
+        bar.showOthers(0);
+        bar.show(
+                new NewsBar.State(
+                        time(), say(text.text()), say(text.moreWithAside()), false, true, "", ""));
+    }
+
+    private void showHeadline(boolean followsPhase) {
         Snapshot snapshot = view.model().moment();
         List<News> all = feed.of(snapshot);
         Findings found = findings.of(snapshot);
@@ -109,6 +162,14 @@ final class NewsActions implements NewsBar.Actions {
                 sessions.untouchedStart()
                         .filter(each -> isAsAtStart(each, snapshot, all, now))
                         .orElse(null);
+        // The first sentences of a cluster only fill the bar, and have no time of their own.
+        boolean isChosen =
+                view.travel().pastMs().isPresent() && !view.travel().player().isPlaying();
+        if (!timer.offer(
+                start != null || now == null ? "" : now.text().template(),
+                followsPhase || isChosen || now == null || episodes.isAnswering())) {
+            return;
+        }
         headline = start == null ? now : null;
         Finding said = headline == null ? null : headline.finding();
         bar.showOthers(
@@ -128,7 +189,7 @@ final class NewsActions implements NewsBar.Actions {
             remedy = Remedy.of(headline, found, offers.offers()).orElse(null);
         }
         String action = remedy == null ? "" : remedy.offer().text();
-        pastFrame.setVisible(!time.isEmpty() && !view.travel().isOver());
+
         if (start != null) {
             bar.show(
                     new NewsBar.State(
@@ -169,7 +230,6 @@ final class NewsActions implements NewsBar.Actions {
                             lesson().map(Catalogue.Entry::title).orElse(""),
                             action));
         }
-        followColours(snapshot.atMs());
     }
 
     /// The first rebalances belong to the start.
@@ -186,6 +246,9 @@ final class NewsActions implements NewsBar.Actions {
 
     private String time() {
         TimeTravel travel = view.travel();
+        if (episodes.isReplay()) {
+            return say("Slow replay");
+        }
         if (travel.pastMs().isEmpty()) {
             return "";
         }
@@ -245,7 +308,13 @@ final class NewsActions implements NewsBar.Actions {
     @Override
     public void showAgain() {
         News news = headline != null && canReplay(headline) ? headline.news() : null;
-        if (news != null) {
+        long episode =
+                episodes.phase()
+                        .map(each -> each.episode().id())
+                        .orElse(news == null ? -1 : news.episode().orElse(-1));
+        if (episode >= 0) {
+            episodes.replay(episode, 0);
+        } else if (news != null) {
             ClusterChange first = news.changes().getFirst();
             view.travel()
                     .player()
@@ -262,6 +331,7 @@ final class NewsActions implements NewsBar.Actions {
     @Override
     public void why() {
         if (headline == null) {
+            episodes.phase().ifPresent(each -> ask(each.episode().subjects().getFirst()));
             return;
         }
         if (headline.finding() != null) {

@@ -1,6 +1,7 @@
 package dev.vitrine.ui;
 
 import dev.vitrine.model.projection.snapshot.Snapshot;
+import dev.vitrine.picture.motion.episode.LatePicture;
 import dev.vitrine.ui.course.LessonLayout;
 import dev.vitrine.ui.course.Sessions;
 import dev.vitrine.ui.panel.BusyNotice;
@@ -33,6 +34,7 @@ record RunFollower(
         busy.setVisible(running != null && running.cluster().isLagging());
         if (view.isShown()) {
             tabs.drawer().view().frame(frameMs);
+            news.frame(frameMs);
         }
         tabs.console().frame(frameMs);
         lesson.frame(frameMs);
@@ -46,7 +48,8 @@ record RunFollower(
             showPanels();
             records.follow(snapshot);
         }
-        lesson.show(snapshot, nowMs);
+        LatePicture.Moment late = view.travel().episodes().shown();
+        lesson.show(late.snapshot(), late.nowMs());
         onTick();
     }
 
@@ -59,8 +62,8 @@ record RunFollower(
     }
 
     private void showPanels() {
-        tabs.drawer().show(view.model().moment(), view.model().nowMs());
-        metrics.show(view.model().moment(), view.model().nowMs());
+        tabs.drawer().show(view.model().moment(), view.model().momentMs());
+        metrics.show(view.model().moment(), view.model().momentMs());
     }
 
     private void showBars() {

@@ -3,6 +3,8 @@ package dev.vitrine.ui;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.cluster.live.OperatingSystem;
+import dev.vitrine.picture.motion.episode.EpisodePlayer;
+import dev.vitrine.picture.motion.episode.EpisodePlayer.SlowMotion;
 import dev.vitrine.ui.common.Appearance;
 import dev.vitrine.ui.common.Notifications;
 import dev.vitrine.ui.common.WindowPreferences;
@@ -40,7 +42,9 @@ record ViewMenu(
         Supplier<List<MenuItem>> slides,
         Runnable savePicture,
         Supplier<Optional<DrawingView>> shownStage,
-        Notifications notifications) {
+        Notifications notifications,
+        WindowPreferences preferences,
+        EpisodePlayer episodes) {
     /// @param glossary of the layout that has the button
     void fill(MenuButton button, GlossaryPanel glossary) {
         button.setGraphic(PanelIcon.THEME.node());
@@ -103,6 +107,20 @@ record ViewMenu(
                             case REDUCED -> say("Reduced motion");
                         },
                 appearance::setMotion);
+        addChoices(
+                submenu(items, say("Slow motion")),
+                List.of(SlowMotion.values()),
+                preferences.slowMotion(),
+                each ->
+                        switch (each) {
+                            case FIRST -> say("The first failover, return and rebalance");
+                            case ALWAYS -> say("Always");
+                            case NEVER -> say("Never");
+                        },
+                chosen -> {
+                    preferences.slowMotion(chosen);
+                    episodes.setSlowMotion(chosen);
+                });
         items.add(new SeparatorMenuItem());
         items.add(
                 item(

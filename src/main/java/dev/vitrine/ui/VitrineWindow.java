@@ -271,6 +271,7 @@ public final class VitrineWindow implements AutoCloseable {
                         new StageRecords(current.logs(), System::nanoTime),
                         regions.frame(),
                         actions,
+                        view,
                         current,
                         stageMenu::press,
                         tabs::createPictures,
@@ -401,6 +402,8 @@ public final class VitrineWindow implements AutoCloseable {
 
     private void connectParts() {
         view.setListener(follower);
+        view.travel().episodes().setScreen(new EpisodeScreen(view, current, layout, news));
+        view.travel().episodes().setSlowMotion(preferences.slowMotion());
         view.watchedProperty()
                 .subscribe((_, isWatched) -> {
                     bar.setWatched(isWatched);
@@ -483,7 +486,9 @@ public final class VitrineWindow implements AutoCloseable {
                 () -> sharing.slides(lesson),
                 this::savePicture,
                 this::shownStage,
-                notifications);
+                notifications,
+                preferences,
+                view.travel().episodes());
     }
 
     private Optional<DrawingView> shownStage() {

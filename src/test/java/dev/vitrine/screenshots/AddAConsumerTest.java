@@ -22,7 +22,7 @@ final class AddAConsumerTest {
 
             robot.rightClickOn(window.onStage("group-kitchen"));
             robot.clickOn(window.control("#offered-add-consumer"));
-            window.awaitText("#news-text", "cook3");
+            window.awaitText("#news-text", "shared out again");
             window.sendOrders(3);
 
             window.compareScreenshot("consumer-added");

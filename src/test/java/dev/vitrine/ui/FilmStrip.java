@@ -31,8 +31,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
@@ -61,7 +63,15 @@ public record FilmStrip(List<Frame> frames, BufferedImage picture) {
     ///
     /// @param run a recording
     public static FilmStrip from(Path run, Predicate<Event> start, Duration length) {
-        try (Recording recording = RecordingFile.open(run)) {
+        return from(run, start, length, _ -> {});
+    }
+
+    /// @param setUp changes the window before the first frame
+    static FilmStrip from(
+            Path run, Predicate<Event> start, Duration length, Consumer<VitrineWindow> setUp) {
+        // Each reader of a recording is fast only while it goes forward.
+        try (Recording recording = RecordingFile.open(run);
+                Recording late = RecordingFile.open(run)) {
             List<Event> starts = new ArrayList<>();
             recording.events(
                     0,
@@ -69,7 +79,13 @@ public record FilmStrip(List<Frame> frames, BufferedImage picture) {
                     event -> Optional.of(event).filter(start).ifPresent(starts::add));
             assertThat(starts).as("the event at which the film starts, in %s", run).isNotEmpty();
             int count = (int) (length.toMillis() * FRAMES_A_SECOND / 1_000) + 1;
-            return Fx.on(() -> film(new RecordedRun(recording), starts.getFirst().atMs(), count));
+            return Fx.on(() ->
+                    film(
+                            new RecordedRun(recording),
+                            new RecordedRun(late),
+                            starts.getFirst().atMs(),
+                            count,
+                            setUp));
         }
     }
 
@@ -83,7 +99,12 @@ public record FilmStrip(List<Frame> frames, BufferedImage picture) {
                 .toList();
     }
 
-    private static FilmStrip film(RecordedRun run, long startMs, int count) {
+    private static FilmStrip film(
+            RecordedRun run,
+            RecordedRun late,
+            long startMs,
+            int count,
+            Consumer<VitrineWindow> setUp) {
         WindowPreferences preferences = WindowPreferences.none();
         preferences.size(WIDTH, HEIGHT);
         preferences.look(Look.LIGHT);
@@ -97,12 +118,33 @@ public record FilmStrip(List<Frame> frames, BufferedImage picture) {
             window.show(stage);
             RunView view = window.view;
             view.stop();
+            view.film(late);
             window.bar.hideAddress();
             AtomicReference<RecordedMoment> moment = new AtomicReference<>();
-            view.layout().setContents(StillRecords.of(moment::get));
+            view.layout()
+                    .setContents(
+                            StillRecords.of(() ->
+                                    Objects.requireNonNullElse(
+                                            view.travel().episodes().shown().recorded(),
+                                            moment.get())));
+            setUp.accept(window);
             for (int frame = -LEAD_IN_FRAMES; frame < count; frame++) {
                 long nowMs = startMs + timeOf(frame);
+                long seen =
+                        moment.get() == null
+                                ? Long.MAX_VALUE
+                                : moment.get().snapshot().counters().events();
                 moment.set(run.at(nowMs));
+                // The user has clicked before the film begins, and only watches then.
+                run.recording()
+                        .events(
+                                frame > 0 ? Long.MAX_VALUE : seen,
+                                moment.get().snapshot().counters().events(),
+                                event -> {
+                                    if (event instanceof Event.ActionBegan) {
+                                        view.travel().episodes().act();
+                                    }
+                                });
                 view.frame(timeOf(frame + LEAD_IN_FRAMES));
                 view.show(moment.get().snapshot(), nowMs);
                 ScaledRoot.settle(window.scene());

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.Generated;
 import dev.vitrine.engine.event.Event;
+import dev.vitrine.picture.motion.episode.EpisodePlayer;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.ui.FilmStrip.Frame;
 
@@ -18,7 +19,15 @@ final class FilmStripTest {
     private static final Path KILL = Path.of("src/test/resources/released/de1588d1/run.vitrine");
 
     private static FilmStrip failover() {
-        return FilmStrip.from(KILL, Event.ActionBegan.class::isInstance, Duration.ofMillis(3_500));
+        return FilmStrip.from(
+                KILL,
+                Event.ActionBegan.class::isInstance,
+                Duration.ofMillis(3_500),
+                window ->
+                        window.view
+                                .travel()
+                                .episodes()
+                                .setSlowMotion(EpisodePlayer.SlowMotion.NEVER));
     }
 
     private static boolean hasTravellingRecord(Frame frame) {

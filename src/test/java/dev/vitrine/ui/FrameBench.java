@@ -3,7 +3,9 @@ package dev.vitrine.ui;
 import dev.vitrine.cluster.live.EventHub;
 import dev.vitrine.cluster.recording.Recording;
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.model.fault.Fault;
 import dev.vitrine.picture.gallery.DenseTraffic;
+import dev.vitrine.picture.motion.episode.EpisodePlayer;
 import dev.vitrine.run.RecordedRun;
 import dev.vitrine.support.memory.GarbageWatch;
 import dev.vitrine.ui.common.WindowPreferences;
@@ -39,11 +41,12 @@ import java.util.concurrent.TimeUnit;
 /// without the cluster's and the collector's.
 final class FrameBench {
     private static final List<String> SITUATIONS =
-            List.of("idle", "everyday", "seek", "dense", "sides");
+            List.of("idle", "everyday", "seek", "failover", "dense", "sides");
     private static final int WIDTH = 1_440;
     private static final int HEIGHT = 900;
     private static final long WARM_MS = 10_000;
     private static final long MEASURED_MS = 12_000;
+    private static final long FAILOVER_MS = 4_000;
     private static final long NANOS_PER_MS = 1_000_000;
     private static final long TELL_EVERY_MS = 5;
     private static final int SEEKS = 500;
@@ -79,6 +82,9 @@ final class FrameBench {
                 });
         if (wanted.contains("idle") || wanted.contains("everyday") || wanted.contains("seek")) {
             bench.ofThreeBrokers(wanted);
+        }
+        if (wanted.contains("failover")) {
+            bench.failover();
         }
         if (wanted.contains("dense")) {
             bench.dense();
@@ -252,13 +258,45 @@ final class FrameBench {
         }
     }
 
+    /// A quick failover has the most movement in the shortest time.
+    private void failover() throws InterruptedException {
+        Shown shown = window(null);
+        Await.until("the cluster runs", () -> shown.window().session() != null);
+        Session session = shown.window().session();
+        session.awaitReady();
+        session.create(new Forms.Topic("orders", 3, 3, 2));
+        session.start(new Forms.Producer("shop", "orders", "all", 1, "", 100));
+        session.start(new Forms.Consumer("cook1", "kitchen", "orders"));
+        session.start(new Forms.Consumer("cook2", "kitchen", "orders"));
+        measure(
+                shown,
+                "failover: three brokers, one is killed",
+                () -> {
+                    Fx.on(() -> {
+                        shown.window().episodes().act();
+                        shown.window().episodes().setSlowMotion(EpisodePlayer.SlowMotion.NEVER);
+                        return true;
+                    });
+                    session.apply(Fault.parse("kill 1"));
+                },
+                FAILOVER_MS);
+        shown.close();
+    }
+
     private void measure(Shown shown, String what) throws InterruptedException {
+        measure(shown, what, () -> {}, MEASURED_MS);
+    }
+
+    /// @param begin runs after the warm-up
+    private void measure(Shown shown, String what, Runnable begin, long lengthMs)
+            throws InterruptedException {
         Runnable laidOut = meter::laidOut;
         Fx.on(() -> {
             shown.stage().getScene().addPostLayoutPulseListener(laidOut);
             return true;
         });
         Thread.sleep(WARM_MS);
+        begin.run();
         Fx.on(() -> {
             meter.begin();
             return true;
@@ -266,7 +304,7 @@ final class FrameBench {
         long all = toolkitNanos("");
         long renderer = toolkitNanos("QuantumRenderer");
         long began = System.nanoTime();
-        Thread.sleep(MEASURED_MS);
+        Thread.sleep(lengthMs);
         List<List<Long>> measured =
                 Fx.on(() -> {
                     shown.stage().getScene().removePostLayoutPulseListener(laidOut);

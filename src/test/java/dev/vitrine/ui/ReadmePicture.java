@@ -1,8 +1,11 @@
 package dev.vitrine.ui;
 
+import dev.vitrine.model.projection.snapshot.Snapshot;
+import dev.vitrine.picture.motion.episode.EpisodePlayer;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.draw.Picture;
 import dev.vitrine.ui.film.GifFile;
+import dev.vitrine.ui.model.Forms;
 
 import javafx.application.Platform;
 
@@ -14,9 +17,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/// Makes the animation of the README from free play: the cluster is calm, a student kills a broker,
-/// and another one takes over. `mvn -q -Pbench -Dbench=dev.vitrine.ui.ReadmePicture`. Look at it
-/// before you commit it.
+/// Makes the animation of the README from free play: the calm cluster, a failover and a rebalance,
+/// both in slow motion. `mvn -q -Pbench -Dbench=dev.vitrine.ui.ReadmePicture`. Look at it before
+/// you commit it.
 final class ReadmePicture {
     private static final Path FILE = Path.of("assets", "failover.gif");
     private static final int WIDTH = 1_366;
@@ -33,7 +36,6 @@ final class ReadmePicture {
     private static final long FILLING_MS = 10_000;
 
     private static final long CALM_MS = 3_000;
-    private static final long FAILOVER_MS = 8_000;
 
     /// @param atMs in the animation
     private record Shot(BufferedImage picture, long atMs) {}
@@ -61,12 +63,40 @@ final class ReadmePicture {
 
         List<Shot> shots = new ArrayList<>();
         film(open, CALM_MS, shots);
-        press(open, "kill-2");
-        film(open, FAILOVER_MS, shots);
+        press(open, "kill-" + followerOfQuorum(open));
+        filmEpisode(open, shots);
         if (!Fx.on(() -> ManualPictures.tellsOfFailover(open))) {
             throw new IllegalStateException("no broker has taken over");
         }
+        Fx.on(() -> {
+            open.window()
+                    .current()
+                    .command(now -> now.start(new Forms.Consumer("cook3", "kitchen", "orders")));
+            return true;
+        });
+        filmEpisode(open, shots);
         return shots;
+    }
+
+    /// A broker that is neither the controller nor the coordinator, so that the failover has only
+    /// its usual phases.
+    private static int followerOfQuorum(OpenWindow open) {
+        Snapshot now = open.shown();
+        return now.nodes().stream()
+                .mapToInt(Snapshot.NodeView::id)
+                .filter(id ->
+                        id != now.controller().node() && id != now.group("kitchen").coordinator())
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static void filmEpisode(OpenWindow open, List<Shot> shots) {
+        EpisodePlayer player = open.window().episodes();
+        Await.until("an episode", () -> player.phase().isPresent());
+        while (Fx.on(() -> player.phase().isPresent())) {
+            film(open, STAYS_MS.getLast(), shots);
+        }
+        film(open, CALM_MS, shots);
     }
 
     /// Takes the mouse away afterwards, so that it lights nothing.

@@ -10,6 +10,7 @@ import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.picture.motion.episode.EpisodePlayer.SlowMotion;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawnElement;
@@ -102,6 +103,7 @@ public final class TestWindow implements AutoCloseable {
         preferences.size(WIDTH, HEIGHT);
         preferences.look(Look.LIGHT);
         preferences.motion(Motion.REDUCED);
+        preferences.slowMotion(SlowMotion.NEVER);
         StartOptions options = start.onPort(0);
         return new TestWindow(
                 OpenWindow.of(() ->
@@ -218,6 +220,13 @@ public final class TestWindow implements AutoCloseable {
             return true;
         });
         awaitRest();
+        // The phases of a failover depend on which broker the cluster has elected as its
+        // controller.
+        Fx.on(() -> {
+            window.episodes().forgetLast();
+            return true;
+        });
+        awaitIdle();
         KeptScreenshots.compare(
                 Fx.on(() -> new WindowShot(window, stage(), List.of(masked)).take(name)));
     }

@@ -1,9 +1,11 @@
 package dev.vitrine.ui;
 
 import dev.vitrine.cluster.live.EventHub;
+import dev.vitrine.cluster.recording.Recording;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.picture.StageLayout;
+import dev.vitrine.picture.motion.episode.EpisodePlayer;
 import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.ui.common.Appearance;
 import dev.vitrine.ui.common.FilePrompt;
@@ -81,6 +83,14 @@ final class WindowParts implements AutoCloseable {
     /// Gives the stage the records of a canned moment.
     void setContents(RecordContents contents) {
         window.view.layout().setContents(contents);
+    }
+
+    EpisodePlayer episodes() {
+        return window.view.travel().episodes();
+    }
+
+    void showRecording(Recording recording) {
+        window.freePlay.show(recording);
     }
 
     void toggleProjector() {

@@ -2,8 +2,11 @@ package dev.vitrine.model.projection;
 
 import dev.vitrine.engine.event.Event;
 import dev.vitrine.model.projection.cause.CausesFold;
+import dev.vitrine.model.projection.episode.EpisodesFold;
 import dev.vitrine.model.projection.fold.ActivityLog;
+import dev.vitrine.model.projection.fold.ClientsFold;
 import dev.vitrine.model.projection.fold.GroupsFold;
+import dev.vitrine.model.projection.fold.NodesFold;
 import dev.vitrine.model.projection.fold.QuorumFold;
 import dev.vitrine.model.projection.fold.SettingsFold;
 import dev.vitrine.model.projection.fold.TopicCreationFold;
@@ -37,6 +40,7 @@ final class DiagnosticsFold implements Copyable {
     private final CausesFold causes = new CausesFold(settings);
     private final InvariantsFold checks = new InvariantsFold(settings);
     private final MetricsFold metrics;
+    private final EpisodesFold episodes;
     private final IncidentsFold incidents = new IncidentsFold();
     private final TopicCreationFold creation = new TopicCreationFold();
 
@@ -47,15 +51,23 @@ final class DiagnosticsFold implements Copyable {
     private @Nullable Observation observation;
     private Diagnostics view = Diagnostics.EMPTY;
 
-    DiagnosticsFold(TopicsFold topics, GroupsFold groups, UsageFold usage, ActivityLog activity) {
+    DiagnosticsFold(
+            NodesFold nodes,
+            TopicsFold topics,
+            GroupsFold groups,
+            ClientsFold clients,
+            UsageFold usage,
+            ActivityLog activity) {
         this.activity = activity;
         this.usage = usage;
         this.groups = groups;
+        episodes = new EpisodesFold(nodes, topics, groups, clients, causes);
         metrics = new MetricsFold(topics, causes, settings, groups);
     }
 
+    /// @param events the number of events up to this one
     /// @param nowMs the newest event's time so far
-    void apply(Event event, Controller controller, long nowMs) {
+    void apply(Event event, Controller controller, long events, long nowMs) {
         if (event instanceof Event.ClusterObserved poll) {
             observation = Observation.after(observation, poll);
         }
@@ -65,6 +77,9 @@ final class DiagnosticsFold implements Copyable {
             causes.observed(event, activity);
         } else if (!isOutdated) {
             causes.apply(event);
+        }
+        if (!isOutdated) {
+            episodes.apply(event, events, nowMs, observation);
         }
         creation.apply(event);
         if (event instanceof Event.TableChanged table
@@ -113,6 +128,7 @@ final class DiagnosticsFold implements Copyable {
                 new Diagnostics(
                         quorum.view(),
                         causes.view(),
+                        episodes.view(),
                         checks.view(),
                         metrics.view(controller, nowMs),
                         incidents.view(),
@@ -129,6 +145,7 @@ final class DiagnosticsFold implements Copyable {
                 || now.lastAction() != view.lastAction()
                 || now.quorum() != view.quorum()
                 || now.changes() != view.changes()
+                || now.episodes() != view.episodes()
                 || now.rights() != view.rights()
                 || now.checks() != view.checks()
                 || now.metrics() != view.metrics()

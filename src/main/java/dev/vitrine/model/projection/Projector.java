@@ -68,7 +68,7 @@ public final class Projector implements Copyable {
     private final TransactionsFold transactions = new TransactionsFold(activity);
     private final UsageFold usage = new UsageFold(clients, topics, groups, accounts);
     private final DiagnosticsFold diagnostics =
-            new DiagnosticsFold(topics, groups, usage, activity);
+            new DiagnosticsFold(nodes, topics, groups, clients, usage, activity);
     private final ClientMetadataFold clientMetadata = new ClientMetadataFold(topics, groups);
     private final RecordTotalsFold totals = new RecordTotalsFold(topics, groups, usage, aborted);
     private final ReportedRecordsFold sent = new ReportedRecordsFold();
@@ -130,7 +130,7 @@ public final class Projector implements Copyable {
         clients.timePassed(atMs);
         uses.timePassed(atMs);
         usage.timePassed(atMs, isInOrder);
-        diagnostics.apply(event, nodes.controller(), atMs);
+        diagnostics.apply(event, nodes.controller(), events, atMs);
         messages.timePassed(atMs);
         if (isForPictures) {
             diagnostics.check(event);

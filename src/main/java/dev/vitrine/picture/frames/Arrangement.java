@@ -1,9 +1,9 @@
 package dev.vitrine.picture.frames;
 
-import dev.vitrine.picture.frames.cards.CardHeader;
 import dev.vitrine.picture.frames.cards.ReplicaShape;
 import dev.vitrine.picture.frames.parts.TurnButtons;
 import dev.vitrine.picture.frames.wires.Routes;
+import dev.vitrine.picture.motion.episode.Stations;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.scene.ZoomLevel;
 import dev.vitrine.picture.shapes.Box;
@@ -26,9 +26,9 @@ public sealed interface Arrangement permits CardStage, GridStage, FlowStage {
         return List.of();
     }
 
-    /// Of the brokers, in the same order.
-    default List<CardHeader.Name> names() {
-        return List.of();
+    /// Where the messages of an episode travel.
+    default Stations stations() {
+        return Stations.NONE;
     }
 
     /// A shape for each replica that is drawn.

@@ -3,7 +3,6 @@ package dev.vitrine.picture.frames;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.picture.frames.cards.BrokerCards;
-import dev.vitrine.picture.frames.cards.CardHeader;
 import dev.vitrine.picture.frames.cards.CopyLines;
 import dev.vitrine.picture.frames.cards.InSyncFrame;
 import dev.vitrine.picture.frames.cards.MajorityFrame;
@@ -20,6 +19,7 @@ import dev.vitrine.picture.frames.wires.LinkLines;
 import dev.vitrine.picture.frames.wires.NarrowWires;
 import dev.vitrine.picture.frames.wires.RefusedLines;
 import dev.vitrine.picture.frames.wires.Routes;
+import dev.vitrine.picture.motion.episode.Stations;
 import dev.vitrine.picture.scene.Highlight;
 import dev.vitrine.picture.scene.ReceivedRecords;
 import dev.vitrine.picture.scene.RecordContents;
@@ -50,7 +50,7 @@ public record CardStage(
             StageGeometry geometry,
             ReceivedRecords received,
             TextMeasure measure) {
-        Layers layers = Layers.of(measure, input.snapshot());
+        Layers layers = Layers.of(measure, scene);
         DrawingBuilder below = layers.below();
         DrawingBuilder above = layers.above();
         Placer placer = layers.placer();
@@ -139,8 +139,8 @@ public record CardStage(
     }
 
     @Override
-    public List<CardHeader.Name> names() {
-        return brokers.names();
+    public Stations stations() {
+        return Stations.beside(scene.brokers(), cards());
     }
 
     @Override

@@ -35,7 +35,7 @@ public record FlowStage(StageScene scene) implements Arrangement {
     public static StageDrawing draw(
             DrawingInput input, StageScene scene, RecordContents contents, TextMeasure measure) {
 
-        Layers layers = Layers.of(measure, input.snapshot());
+        Layers layers = Layers.of(measure, scene);
         SignRules rules = new SignRules(scene, contents);
         FlowLayout flow = new FlowLayout(LAST_LINE);
         flow.setContents(contents);

@@ -36,6 +36,7 @@ import dev.vitrine.picture.frames.parts.StageLogs;
 import dev.vitrine.picture.frames.parts.TurnButtons;
 import dev.vitrine.picture.frames.wires.HeldFrames;
 import dev.vitrine.picture.frames.wires.Routes;
+import dev.vitrine.picture.motion.episode.Stations;
 import dev.vitrine.picture.scene.Highlight;
 import dev.vitrine.picture.scene.ReceivedRecords;
 import dev.vitrine.picture.scene.ReferencedRows;
@@ -107,7 +108,7 @@ public final class GridStage implements Arrangement {
     private final Box producersAbove;
 
     private final ControllerStrip strip;
-    private final List<CardHeader.Name> names = new ArrayList<>();
+
     private final List<ReplicaShape> replicaShapes = new ArrayList<>();
     private final double below;
     private Routes routes = Routes.NONE;
@@ -182,7 +183,7 @@ public final class GridStage implements Arrangement {
     }
 
     public StageDrawing draw(DrawingInput input, ReceivedRecords received, TextMeasure measure) {
-        Layers layers = Layers.of(measure, input.snapshot());
+        Layers layers = Layers.of(measure, scene);
 
         DrawingBuilder above = layers.above();
         Placer placer = layers.placer();
@@ -284,7 +285,6 @@ public final class GridStage implements Arrangement {
         double second = frame.hasTwoLines() ? column.y() + SECOND_Y : Double.NaN;
         CardHeader header =
                 CardHeader.ofColumn(drawing, scene, node, column, on, column.y() + NAME_Y, second);
-        names.add(header.name());
         header.draw();
         double height = DrawingBuilder.PILL_HEIGHT;
         double lowest =
@@ -442,8 +442,10 @@ public final class GridStage implements Arrangement {
     }
 
     @Override
-    public List<CardHeader.Name> names() {
-        return names;
+    public Stations stations() {
+        return model.joinsBrokers()
+                ? Stations.NONE
+                : Stations.below(scene.brokers(), cards(), frame.area().bottom());
     }
 
     @Override

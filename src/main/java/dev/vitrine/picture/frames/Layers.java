@@ -1,6 +1,5 @@
 package dev.vitrine.picture.frames;
 
-import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
@@ -17,11 +16,18 @@ import dev.vitrine.picture.signs.Placer;
 /// @param above the cards and their words
 /// @param top what lies on the lines, and is never dimmed
 record Layers(DrawingBuilder below, DrawingBuilder above, DrawingBuilder top, Placer placer) {
-    static Layers of(TextMeasure measure, Snapshot snapshot) {
+    static Layers of(TextMeasure measure, StageScene scene) {
         DrawingBuilder below = new DrawingBuilder(measure);
-        DrawingBuilder above = new DrawingBuilder(measure, snapshot);
+        DrawingBuilder above = new DrawingBuilder(measure, scene.snapshot());
         DrawingBuilder top = new DrawingBuilder(measure);
-        return new Layers(below, above, top, new Placer(above, new TakenPlaces(below, above, top)));
+        return new Layers(
+                below,
+                above,
+                top,
+                new Placer(
+                        above,
+                        new TakenPlaces(below, above, top),
+                        note -> note.isReferenced() || !scene.episode().hides(note.meaning())));
     }
 
     /// Places the notes, and then the words of the lesson and the marks of its question.

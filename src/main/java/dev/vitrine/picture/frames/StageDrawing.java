@@ -3,16 +3,19 @@ package dev.vitrine.picture.frames;
 import static dev.vitrine.support.text.Texts.english;
 import static dev.vitrine.support.text.Texts.say;
 
+import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.model.projection.snapshot.FrameTraffic;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.frames.parts.Rings;
 import dev.vitrine.picture.frames.wires.HeldFrames;
+import dev.vitrine.picture.motion.episode.EpisodeMarks;
 import dev.vitrine.picture.motion.records.RecordDots;
 import dev.vitrine.picture.motion.timing.FreePlayPace;
 import dev.vitrine.picture.motion.timing.RecordFlow;
 import dev.vitrine.picture.scene.Pulsing;
 import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.picture.scene.ReferencedElements;
+import dev.vitrine.picture.scene.ShownPhase;
 import dev.vitrine.picture.scene.StageOptions;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
@@ -94,13 +97,20 @@ public final class StageDrawing {
     /// The complete drawing, with what moves at its place at a moment.
     ///
     /// @param transfers the records on their way
-
+    /// @param phase null between two episodes
     public Drawing at(
-            DrawingInput input, List<RecordFlow.Transfer> transfers, TextMeasure measure) {
+            DrawingInput input,
+            List<RecordFlow.Transfer> transfers,
+            @Nullable ShownPhase phase,
+            TextMeasure measure) {
         StageOptions options = scene().options();
         DrawingBuilder moving = new DrawingBuilder(measure);
         new RecordDots(arrangement.routes(), scene(), contents, arrangement.replicaShapes(), taken)
-                .draw(moving, transfers, input, above.elements());
+                .draw(
+                        moving,
+                        transfers.stream().filter(this::isOnStage).toList(),
+                        input,
+                        above.elements());
         if (!options.isLesson()) {
             notOnTheirWay(moving, input);
         }
@@ -113,6 +123,9 @@ public final class StageDrawing {
                             options.lit(),
                             joined(below.elements(), above.elements(), top.elements()))
                     .light(standing);
+        }
+        if (phase != null) {
+            EpisodeMarks.draw(standing, above, arrangement.stations(), phase, input);
         }
         Drawing onTop = standing.drawing(input.width(), above.height());
         Rest still = rest(input, measure);
@@ -146,6 +159,12 @@ public final class StageDrawing {
                         top.elements(),
                         onTop.elements(),
                         buttons));
+    }
+
+    /// The picture of one partition has no way for the records of another.
+    private boolean isOnStage(RecordFlow.Transfer transfer) {
+        TopicPartition opened = scene().opened();
+        return opened == null || opened.equals(transfer.id());
     }
 
     private Rest rest(DrawingInput input, TextMeasure measure) {

@@ -7,6 +7,7 @@ import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.picture.shapes.Paint;
 import dev.vitrine.picture.shapes.RecordHighlight;
 import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.ShapeKey;
 import dev.vitrine.picture.shapes.TextStyle;
 import dev.vitrine.picture.words.TransactionPart;
 
@@ -51,7 +52,7 @@ public record LogDrawing(LogRow row, LogTrack track) {
         } else if (isNamed) {
             NamedCells cells = NamedCells.of(row, track, options);
             double tab = options.tab();
-            eachCell((cell, box) ->
+            drawEachCell((cell, box) ->
                     cells.draw(cell, tab == 0 || cell.ghost() != null ? box : tab(cell, box, tab)));
         } else {
             row.runs(track.window()).forEach(this::draw);
@@ -77,7 +78,7 @@ public record LogDrawing(LogRow row, LogTrack track) {
     /// A follower only repeats its leader. Its records keep their texts if something is wrong with
     /// them.
     private void drawPlain(CellOptions options) {
-        eachCell((cell, box) -> {
+        drawEachCell((cell, box) -> {
             boolean isKept =
                     cell.state() == RecordState.COMMITTED
                             || cell.state() == RecordState.UNCOMMITTED;
@@ -151,6 +152,16 @@ public record LogDrawing(LogRow row, LogTrack track) {
     /// Passes each visible cell with its box, so that a view can add an element for it.
     public void eachCell(BiConsumer<Cell, Box> action) {
         row.cells(track.window()).forEach(cell -> action.accept(cell, box(cell, cell.column())));
+    }
+
+    /// A block and the cell with text at its offset have the same key.
+    private void drawEachCell(BiConsumer<Cell, Box> draw) {
+        eachCell((cell, box) -> {
+            ShapeKey key = ShapeKey.ofCell(row.log().id(), row.log().node(), cell.offset());
+            try (var _ = track.drawing().as(cell.ghost() == null ? key : key.part("truncated"))) {
+                draw.accept(cell, box);
+            }
+        });
     }
 
     /// The box of a cell, or of one like it in another column.

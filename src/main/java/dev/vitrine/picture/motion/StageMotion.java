@@ -1,35 +1,45 @@
 package dev.vitrine.picture.motion;
 
 import dev.vitrine.picture.frames.StageDrawing;
-import dev.vitrine.picture.motion.timing.RecordFlow;
+import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawingInput;
-import dev.vitrine.picture.shapes.TextMeasure;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.DrawnElement.Role;
+import dev.vitrine.picture.shapes.ShapeKey;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
-/// Moves the stage from its last layout to a new one: with a [ZoomTransition] to another zoom
-/// level, and in a lesson with [MovingShapes] on the same level. It starts from the last drawing of
-/// the old layout and ends at the newest drawing, so the cluster goes on meanwhile.
+/// Decides when the stage moves from its last layout to a new one, and lets [MovingShapes] do that.
+/// A record that arrives, or a number that changes, is shown at once.
 public final class StageMotion {
-    /// How long a movement on the same level takes.
+
+    /// How long a movement takes, and one to another zoom level.
     static final long LENGTH_MS = 450;
 
+    private static final long ZOOM_MS = 600;
+
+    /// A smaller change of place is not worth a movement.
+    private static final double STEP_MIN = 3;
+
+    private static final Set<Role> CARDS =
+            EnumSet.of(Role.BROKER, Role.REPLICA, Role.CLIENT, Role.GROUP, Role.MEMBER);
+
+    private final MovingShapes below = new MovingShapes();
+    private final MovingShapes above = new MovingShapes();
     private @Nullable StageDrawing newest;
+    private Set<ShapeKey> states = Set.of();
     private double width;
     private double height;
-
-    /// Where the running movement began; null for none.
-    private @Nullable StageDrawing from;
-
-    private boolean isZoom;
-
-    /// In the pulse's time.
-    private long beganMs;
-
     private boolean isOff;
+    private double slowdown = 1;
 
     /// Slow at both ends.
     static double eased(double way) {
@@ -42,69 +52,109 @@ public final class StageMotion {
         this.isOff = isOff;
     }
 
+    /// @param times how many times longer the next movements take
+    public void setSlowdown(double times) {
+        slowdown = times;
+    }
+
     public boolean isMoving() {
-        return from != null;
+        return below.isMoving() || above.isMoving();
     }
 
     /// The stage is empty, so the next drawing comes from nowhere.
     public void clear() {
         newest = null;
-        from = null;
+        below.jumpTo(Drawing.EMPTY);
+        above.jumpTo(Drawing.EMPTY);
     }
 
     /// Takes a new drawing, and begins a movement if its layout is new.
     public void take(StageDrawing there, DrawingInput input) {
         StageDrawing here = newest;
+        Set<ShapeKey> before = states;
         // While the window changes its size, the stage follows it at once.
         boolean isResized = width != input.width() || height != input.height();
         newest = there;
         width = input.width();
         height = input.height();
+        states = statesOf(there);
         if (here == null || input.isStill()) {
+            stop(there);
             return;
         }
         boolean zooms =
                 here.arrangement().level() != there.arrangement().level()
                         || here.arrangement().getClass() != there.arrangement().getClass();
-        // A running movement only gets another goal, so that a busy stage comes to rest.
-        boolean isFree = from == null || way(input) >= (isZoom ? 1 : MovingShapes.ARRIVED);
-        if (zooms
-                || (isFree
-                        && !isResized
-                        && there.scene().options().isLesson()
-                        && MovingShapes.differ(here.above(), there.above()))) {
-            from = here;
-            isZoom = zooms;
-            beganMs = input.frameMs();
+        if (isResized && !zooms) {
+            stop(there);
+            return;
+        }
+        long lengthMs = zooms ? ZOOM_MS : Math.round(LENGTH_MS * slowdown);
+        boolean isNew = zooms || !states.equals(before) || haveMoved(here.above(), there.above());
+        // During an episode, the end of a wire also glides to a new record.
+        if (isNew || there.scene().episode().isShown()) {
+            below.moveTo(there.below(), input.frameMs(), lengthMs);
+        } else {
+            below.update(there.below());
+        }
+        if (isNew) {
+            above.moveTo(there.above(), input.frameMs(), lengthMs);
+        } else {
+            above.update(there.above());
         }
     }
 
-    /// What is shown of the newest drawing at this moment.
-    public Drawing show(
-            StageDrawing there,
-            DrawingInput input,
-            List<RecordFlow.Transfer> transfers,
-            TextMeasure measure) {
-        StageDrawing here = from;
-        double way = way(input);
-        if (here == null || isOff || input.isStill() || way < 0 || way >= 1) {
-            from = null;
-            return there.at(input, transfers, measure);
-        }
-        if (isZoom) {
-            return ZoomTransition.between(
-                    ZoomTransition.End.of(here, input, measure),
-                    ZoomTransition.End.of(there, input, measure),
-                    way);
-        }
-        return there.with(
-                        MovingShapes.between(here.below(), there.below(), way),
-                        MovingShapes.between(here.above(), there.above(), way))
-                .at(input, transfers, measure);
+    private void stop(StageDrawing there) {
+        below.jumpTo(there.below());
+        above.jumpTo(there.above());
     }
 
-    private double way(DrawingInput input) {
-        return (double) (input.frameMs() - beganMs)
-                / (isZoom ? ZoomTransition.LENGTH_MS : LENGTH_MS);
+    private static Set<ShapeKey> statesOf(StageDrawing drawing) {
+        Set<ShapeKey> all = new HashSet<>();
+        for (Drawing layer : List.of(drawing.below(), drawing.above())) {
+            for (ShapeKey key : layer.keys()) {
+                if (!key.state().isEmpty()) {
+                    all.add(key);
+                }
+            }
+        }
+        return all;
+    }
+
+    /// Whether a card or a row has moved or left, or cells have another size. Cells that scroll and
+    /// cards of clients that grow are no new layout.
+    private static boolean haveMoved(Drawing here, Drawing there) {
+        Map<String, Box> now = new HashMap<>();
+        there.elements().forEach(element -> now.put(element.id(), element.bounds()));
+        for (DrawnElement was : here.elements()) {
+            Box from = was.bounds();
+            Box to = now.get(was.id());
+            boolean isCard = CARDS.contains(was.role());
+            if (to == null) {
+                if (isCard) {
+                    return true;
+                }
+            } else if (isCard && (isFar(from.x(), to.x()) || isFar(from.y(), to.y()))) {
+                return true;
+            } else if ((was.role() == Role.RECORD || was.role() == Role.BROKER)
+                    && (isFar(from.width(), to.width()) || isFar(from.height(), to.height()))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean isFar(double from, double to) {
+        return Math.abs(to - from) >= STEP_MIN;
+    }
+
+    /// The newest drawing with its shapes where they are at this moment.
+    public StageDrawing show(StageDrawing there, DrawingInput input) {
+        if (isOff || input.isStill()) {
+            stop(there);
+        }
+        return isMoving()
+                ? there.with(below.at(input.frameMs()), above.at(input.frameMs()))
+                : there;
     }
 }

@@ -89,7 +89,13 @@ public final class ClientTraffic {
 
     private int believed(ClientView client, PartitionView partition) {
         ClientMetadata known = now.metadataOf(client.name());
-        return known == null || !known.isStale()
+        // A client reports its metadata a moment after it has used it.
+        boolean hasFetched =
+                client.links().stream()
+                        .anyMatch(link ->
+                                link.node() == partition.leader()
+                                        && link.fetched().contains(partition.id()));
+        return known == null || !known.isStale() || hasFetched
                 ? partition.leader()
                 : known.leaders().stream()
                         .filter(each -> each.id().equals(partition.id()))

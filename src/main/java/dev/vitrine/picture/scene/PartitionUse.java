@@ -46,10 +46,12 @@ public record PartitionUse(String client, boolean writes, TopicPartition id, int
                 .toList();
     }
 
-    /// The leader in the producer's metadata. Until a lesson explains metadata, the true leader.
+    /// The leader in the producer's metadata. Until a lesson explains metadata, it is the true
+    /// leader, except during a failover.
     private static int target(StageScene scene, ClientView producer, TopicPartition id) {
         ClientMetadata metadata = scene.snapshot().metadataOf(producer.name());
-        if (metadata != null && scene.options().explains(Term.METADATA)) {
+        if (metadata != null
+                && (scene.options().explains(Term.METADATA) || scene.episode().awaitsClients(id))) {
             for (ClientMetadata.Leader believed : metadata.leaders()) {
                 if (believed.id().equals(id)) {
                     return believed.node();
@@ -95,7 +97,9 @@ public record PartitionUse(String client, boolean writes, TopicPartition id, int
             for (MemberView member : group.members()) {
                 if (Membership.clientOf(group, member).equals(consumer.name())) {
                     isMember = true;
-                    read.addAll(Membership.owned(group, member));
+                    Membership.owned(group, member).stream()
+                            .filter(id -> !scene.episode().awaitsReading(id, consumer.name()))
+                            .forEach(read::add);
                 }
             }
         }
@@ -113,6 +117,10 @@ public record PartitionUse(String client, boolean writes, TopicPartition id, int
     /// The broker from which a consumer reads a partition: the leader, unless it recently fetched
     /// only from a follower (KIP-392).
     public static int source(StageScene scene, ClientView client, TopicPartition id) {
+        PartitionView partition = scene.snapshot().partition(id);
+        if (partition != null && scene.episode().awaitsClients(id)) {
+            return scene.traffic().ofConsumer(client, partition).node();
+        }
         int leader = leader(scene, id);
         List<Integer> asked =
                 client.links().stream()

@@ -104,7 +104,9 @@ public record ShownDetails(StageScene scene, ViewState.Attention attention) {
 
     /// Whether there is a line along which the followers of a partition copy.
     public boolean ofCopying(TopicPartition id) {
-        return scene.options().isLesson() ? scene.refersTo(Sign.COPY_LINE) : ofWires(id);
+        return scene.options().isLesson()
+                ? scene.refersTo(Sign.COPY_LINE)
+                : ofWires(id) || scene.episode().isCopied(id);
     }
 
     /// Whether the leader's log has a mark at the high watermark.

@@ -61,6 +61,7 @@ public final class StageScene {
     private final @Nullable TopicPartition opened;
     private final List<Pipeline> pipelines;
     private final Traces traces;
+    private final EpisodeFocus episode;
     private final TroubledParts troubles;
     private final ClientTraffic traffic;
     private final ViewState viewState;
@@ -103,9 +104,12 @@ public final class StageScene {
         this.nowMs = nowMs;
         this.options = options;
 
-        this.traces = new Traces(snapshot, nowMs, !options.isLesson());
+        this.episode = new EpisodeFocus(viewState.attention().phase());
+        this.traces = new Traces(snapshot, nowMs, !options.isLesson() && !episode.isShown());
         this.troubles =
-                options.isLesson() && !isPuzzle ? TroubledParts.NONE : TroubledParts.of(snapshot);
+                options.isLesson() && !isPuzzle
+                        ? TroubledParts.NONE
+                        : TroubledParts.of(snapshot, episode);
         this.traffic = new ClientTraffic(this);
         this.shownGroups = new ShownGroups(snapshot, references().toList(), chapterNeeds);
         this.brokers = snapshot.nodes().stream().filter(NodeView::broker).toList();
@@ -225,6 +229,10 @@ public final class StageScene {
 
     public boolean hasCoordinator(GroupView group) {
         return snapshot.isUp(group.coordinator());
+    }
+
+    public EpisodeFocus episode() {
+        return episode;
     }
 
     public Traces traces() {

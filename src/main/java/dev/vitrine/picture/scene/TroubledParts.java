@@ -35,10 +35,10 @@ public final class TroubledParts {
 
     private TroubledParts() {}
 
-    static TroubledParts of(Snapshot now) {
+    static TroubledParts of(Snapshot now, EpisodeFocus episode) {
         TroubledParts parts = new TroubledParts();
         Findings.of(now).all().stream()
-                .filter(Finding::isStanding)
+                .filter(each -> each.isStanding() && !episode.explains(each))
                 .flatMap(each -> Stream.ofNullable(each.trouble()))
                 .flatMap(Trouble::all)
                 .forEach(parts::add);

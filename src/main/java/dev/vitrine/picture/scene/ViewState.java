@@ -31,8 +31,12 @@ public record ViewState(
     /// What the user wants to see in detail.
     ///
     /// @param pointedAt what the pointer or the keyboard's focus is on
+    /// @param phase of the episode that is played; null for none
     public record Attention(
-            boolean showsAll, @Nullable Subject selection, @Nullable Subject pointedAt) {}
+            boolean showsAll,
+            @Nullable Subject selection,
+            @Nullable Subject pointedAt,
+            @Nullable ShownPhase phase) {}
 
     public static final ViewState STILL =
             new ViewState(
@@ -44,7 +48,7 @@ public record ViewState(
                     List.of(),
                     Map.of(),
                     Map.of(),
-                    new Attention(true, null, null));
+                    new Attention(true, null, null, null));
 
     ViewState withTopicsInARow(List<String> topics) {
         return new ViewState(

@@ -9,9 +9,19 @@ import java.util.List;
 /// @param width in pixels at 100 %
 /// @param shapes to paint, in order
 /// @param elements what the shapes show; where two overlap, the later one is on top
+/// @param keys one for each shape, in their order; empty for a drawing that never moves
 public record Drawing(
-        double width, double height, List<Shape> shapes, List<DrawnElement> elements) {
+        double width,
+        double height,
+        List<Shape> shapes,
+        List<DrawnElement> elements,
+        List<ShapeKey> keys) {
     public static final Drawing EMPTY = new Drawing(0, 0, List.of(), List.of());
+
+    /// A drawing without keys.
+    public Drawing(double width, double height, List<Shape> shapes, List<DrawnElement> elements) {
+        this(width, height, shapes, elements, List.of());
+    }
 
     /// The topmost element at a point.
     public @Nullable DrawnElement at(double x, double y) {

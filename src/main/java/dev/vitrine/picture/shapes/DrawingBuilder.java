@@ -23,6 +23,15 @@ public final class DrawingBuilder {
     private final Snapshot snapshot;
     private final Map<Fitted, String> shortNames = new HashMap<>();
 
+    private final List<ShapeKey> keys = new ArrayList<>();
+    private ShapeKey key = ShapeKey.NONE;
+
+    /// See [#as].
+    public interface Scope extends AutoCloseable {
+        @Override
+        void close();
+    }
+
     private record Fitted(String name, double width, TextStyle style) {}
 
     public DrawingBuilder(TextMeasure measure) {
@@ -37,6 +46,24 @@ public final class DrawingBuilder {
 
     public void add(Shape shape) {
         shapes.add(shape);
+        keys.add(key);
+    }
+
+    /// Gives a key to the shapes that are added until the scope is closed. Scopes can be nested.
+    public Scope as(ShapeKey inner) {
+        ShapeKey outer = key;
+        key = inner;
+        return () -> key = outer;
+    }
+
+    /// The key that the next shape gets.
+    public ShapeKey key() {
+        return key;
+    }
+
+    public void add(ShapeKey its, Shape shape) {
+        shapes.add(shape);
+        keys.add(its);
     }
 
     public void add(DrawnElement element) {
@@ -73,7 +100,7 @@ public final class DrawingBuilder {
     public double label(
             double x, double centreY, String text, TextStyle style, Paint paint, Paint on) {
         Shape.Label line = line(x, centreY, text, style, paint, on);
-        shapes.add(line);
+        add(line);
         return line.box().right();
     }
 
@@ -191,7 +218,7 @@ public final class DrawingBuilder {
             Shape.Dash dash) {
         double width = Math.ceil(measure.width(text, style)) + 2 * BADGE_PADDING;
         Box box = new Box(Math.round(x), Math.round(centreY - height / 2), width, height);
-        shapes.add(new Shape.Plate(box, height * 0.28, fill, edge, 1, dash));
+        add(new Shape.Plate(box, height * 0.28, fill, edge, 1, dash));
         label(box.x() + BADGE_PADDING, box.centreY(), text, style, colour, fill);
         return box;
     }
@@ -215,8 +242,7 @@ public final class DrawingBuilder {
                         width,
                         PILL_HEIGHT);
         Paint fill = Paint.of(isFilled ? colour : Colour.CARD);
-        shapes.add(
-                new Shape.Plate(box, PILL_HEIGHT / 2, fill, Paint.of(colour), 1, Shape.Dash.SOLID));
+        add(new Shape.Plate(box, PILL_HEIGHT / 2, fill, Paint.of(colour), 1, Shape.Dash.SOLID));
         labelCentred(
                 box.centreX(),
                 box.centreY(),
@@ -236,6 +262,7 @@ public final class DrawingBuilder {
     }
 
     public Drawing drawing(double width, double height) {
-        return new Drawing(width, height, List.copyOf(shapes), List.copyOf(elements));
+        return new Drawing(
+                width, height, List.copyOf(shapes), List.copyOf(elements), List.copyOf(keys));
     }
 }

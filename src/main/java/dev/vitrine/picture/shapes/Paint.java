@@ -1,6 +1,11 @@
 package dev.vitrine.picture.shapes;
 
+import static java.util.Objects.requireNonNull;
+
 import org.jspecify.annotations.Nullable;
+
+import java.util.EnumMap;
+import java.util.Map;
 
 /// An opaque fill: a colour of the theme, or one that is mixed with another paint.
 ///
@@ -23,5 +28,32 @@ public record Paint(Colour colour, double share, @Nullable Paint base) {
 
     public static Paint mix(Colour colour, double share, Paint base) {
         return new Paint(colour, share, base);
+    }
+
+    /// The paint between this one and another, at a share of the way from 0 to 1.
+    public Paint towards(Paint other, double way) {
+        if (way >= 1 || equals(other)) {
+            return other;
+        }
+        Map<Colour, Double> parts = new EnumMap<>(Colour.class);
+        addParts(1 - way, parts);
+        other.addParts(way, parts);
+        Paint mixed = null;
+        double sum = 0;
+        for (Map.Entry<Colour, Double> part : parts.entrySet()) {
+            sum += part.getValue();
+            mixed =
+                    mixed == null || sum == 0
+                            ? of(part.getKey())
+                            : mix(part.getKey(), Math.min(1, part.getValue() / sum), mixed);
+        }
+        return requireNonNull(mixed);
+    }
+
+    private void addParts(double weight, Map<Colour, Double> parts) {
+        parts.merge(colour, base == null ? weight : weight * share, Double::sum);
+        if (base != null) {
+            base.addParts(weight * (1 - share), parts);
+        }
     }
 }

@@ -372,6 +372,8 @@ public sealed interface Shape {
         /// Three dots: more actions.
         DOTS,
         /// An exclamation mark: a problem.
-        ALERT
+        ALERT,
+        /// A heartbeat.
+        HEART
     }
 }

@@ -1,10 +1,12 @@
 package dev.vitrine.picture.signs;
 
+import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.model.projection.snapshot.Snapshot.Range;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.ShapeKey;
 import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.shapes.TextStyle;
 
@@ -31,6 +33,8 @@ public record Note(
         /// For names and roles.
         QUIET,
         STRONG,
+        /// A small filled pill that takes no more room in its line than [#STRONG].
+        BADGE,
         PILL,
         /// For news.
         FILLED_PILL,
@@ -46,7 +50,7 @@ public record Note(
         }
 
         boolean isPill() {
-            return this != QUIET && this != STRONG && !isBracket();
+            return this != QUIET && this != STRONG && this != BADGE && !isBracket();
         }
 
         TextStyle style() {
@@ -126,6 +130,15 @@ public record Note(
     public Note plain() {
         return new Note(
                 id, forms, look == Look.QUIET ? look : Look.STRONG, meaning, at, isReferenced, tip);
+    }
+
+    /// A partition has one badge for its leader, whichever broker that is.
+    ShapeKey key() {
+        return meaning.sign() == Sign.LEADER
+                        && meaning.about().getFirst()
+                                instanceof Subject.OfReplica(String topic, int number, int node)
+                ? ShapeKey.ofLeader(new TopicPartition(topic, number), node)
+                : ShapeKey.of(id);
     }
 
     /// @param text the form that is shown

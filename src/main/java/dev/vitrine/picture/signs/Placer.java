@@ -8,6 +8,7 @@ import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.Paint;
 import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.ShapeKey;
 import dev.vitrine.picture.shapes.TakenPlaces;
 import dev.vitrine.picture.shapes.TextStyle;
 import dev.vitrine.picture.signs.Note.Look;
@@ -20,6 +21,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Gives each sign of the stage a free place. It serves first those that a text refers to, and then
@@ -32,6 +34,9 @@ public final class Placer {
     private static final double BEYOND_WIDTH_MAX = 130;
 
     private static final double IN_LINE_MIN = 20;
+
+    /// How far a badge reaches into the margin at its left.
+    private static final double BADGE_REACH = 4;
 
     private record Request(boolean isReferenced, Runnable draw) {}
 
@@ -64,6 +69,7 @@ public final class Placer {
 
     private final DrawingBuilder drawing;
     private final TakenPlaces taken;
+    private final Predicate<Note> isShown;
     private final List<Request> requests = new ArrayList<>();
     private final List<Runnable> last = new ArrayList<>();
     private final List<Left> left = new ArrayList<>();
@@ -76,6 +82,12 @@ public final class Placer {
 
     /// @param drawing gets the notes
     public Placer(DrawingBuilder drawing, TakenPlaces taken) {
+        this(drawing, taken, _ -> true);
+    }
+
+    /// @param isShown the other notes are left out
+    public Placer(DrawingBuilder drawing, TakenPlaces taken, Predicate<Note> isShown) {
+        this.isShown = isShown;
         this.drawing = drawing;
         this.taken = taken;
     }
@@ -88,7 +100,7 @@ public final class Placer {
     /// [#taken] for its place. What it adds then is served at once.
     public void add(boolean isReferenced, Runnable draw) {
         if (stage == null) {
-            requests.add(new Request(isReferenced, draw));
+            requests.add(new Request(isReferenced, withKey(drawing.key(), draw)));
         } else {
             draw.run();
         }
@@ -96,7 +108,16 @@ public final class Placer {
 
     /// For lines that give way to all words.
     public void addLast(Runnable draw) {
-        last.add(draw);
+        last.add(withKey(drawing.key(), draw));
+    }
+
+    /// A sign is drawn later, with the key of the thing that has asked for it.
+    private Runnable withKey(ShapeKey key, Runnable draw) {
+        return () -> {
+            try (var _ = drawing.as(key)) {
+                draw.run();
+            }
+        };
     }
 
     /// @param places the best first
@@ -106,7 +127,9 @@ public final class Placer {
 
     /// @param cells the records that it is about; null for none
     void add(Note note, List<Place> places, @Nullable Box cells) {
-        add(note.isReferenced(), () -> draw(note, places, cells));
+        if (isShown.test(note)) {
+            add(note.isReferenced(), withKey(note.key(), () -> draw(note, places, cells)));
+        }
     }
 
     /// Draws the signs that were added. A note that a text refers to and that has no room in its
@@ -125,8 +148,12 @@ public final class Placer {
                     && sign.has(SignTrait.SHARES_ITS_WORDS)
                     && !written.add(each.note.forms())) {
                 drawing.add(each.note.element(each.note.forms().getLast(), each.cells));
-            } else if (each.cells != null || !drawBeyondLine(each)) {
-                callOut(each, area);
+            } else {
+                try (var _ = drawing.as(each.note.key())) {
+                    if (each.cells != null || !drawBeyondLine(each)) {
+                        callOut(each, area);
+                    }
+                }
             }
         }
         left.clear();
@@ -323,6 +350,23 @@ public final class Placer {
                     look.style(),
                     look == Look.PILL ? colour : card,
                     fill);
+            return box;
+        }
+        if (look == Look.BADGE) {
+            Box badge =
+                    new Box(
+                            box.x() - BADGE_REACH,
+                            box.y() - 1,
+                            box.width() + BADGE_REACH,
+                            box.height() + 1);
+            drawing.add(new Shape.Plate(badge, BADGE_REACH, colour, null, 0, Shape.Dash.SOLID));
+            drawing.labelCentred(
+                    badge.centreX(),
+                    badge.centreY(),
+                    text,
+                    TextStyle.SMALL_STRONG,
+                    Paint.of(Colour.CARD),
+                    colour);
             return box;
         }
         drawing.labelCentred(box.centreX(), box.centreY(), text, look.style(), colour, on);

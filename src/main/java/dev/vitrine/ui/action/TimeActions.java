@@ -5,6 +5,7 @@ import static dev.vitrine.support.text.Texts.say;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.model.fault.TimeCommand;
 import dev.vitrine.model.fault.TimeCommand.Goal;
+import dev.vitrine.picture.motion.episode.EpisodePlayer;
 import dev.vitrine.ui.common.Notifications;
 import dev.vitrine.ui.panel.TimeBar;
 import dev.vitrine.ui.run.CurrentSession;
@@ -40,10 +41,14 @@ public final class TimeActions implements TimeBar.Actions {
 
     @Override
     public void togglePause() {
+        EpisodePlayer episodes = travel.episodes();
         if (travel.pastMs().isPresent()) {
             travel.player().toggle();
+            episodes.setPaused(!travel.player().isPlaying());
             return;
         }
+        // The picture of an episode stands still with the cluster.
+        current.controls().ifPresent(now -> episodes.setPaused(!now.cluster().clock().isPaused()));
         current.controlTime(now ->
                 now.perform(
                         Action.of(
@@ -54,6 +59,7 @@ public final class TimeActions implements TimeBar.Actions {
 
     @Override
     public void step() {
+        travel.episodes().act();
         current.controlTime(this::step);
     }
 

@@ -1,6 +1,7 @@
 package dev.vitrine.ui.common;
 
 import dev.vitrine.cluster.live.OperatingSystem;
+import dev.vitrine.picture.motion.episode.EpisodePlayer.SlowMotion;
 import dev.vitrine.picture.scene.ZoomLevel;
 import dev.vitrine.ui.panel.Drawer;
 
@@ -160,6 +161,15 @@ public final class WindowPreferences {
 
     public void motion(Motion motion) {
         set("motion", motion.name().toLowerCase(Locale.ROOT));
+    }
+
+    /// Which episodes are played in slow motion.
+    public SlowMotion slowMotion() {
+        return choice("slow-motion", SlowMotion.values()).orElse(SlowMotion.FIRST);
+    }
+
+    public void slowMotion(SlowMotion choice) {
+        set("slow-motion", choice.name().toLowerCase(Locale.ROOT));
     }
 
     /// The layout that the window was left in; empty when none was stored.

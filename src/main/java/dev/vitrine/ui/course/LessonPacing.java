@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 
 /// Lets the cluster and the student keep pace with each other. While a lesson waits for the
 /// student, the cluster's time stands still. When the student does something, time goes on until
@@ -40,6 +41,10 @@ final class LessonPacing implements Pacing {
 
     private final DilatableClock clock;
     private final RecordFlow flow;
+    private final BooleanSupplier isBehind;
+
+    /// Whether the lesson waits for the picture of an episode. The cluster stands still meanwhile.
+    private volatile boolean awaitsEpisode;
 
     /// Whether the lesson view is shown; guarded by this object, like all fields below.
     private boolean isShown;
@@ -67,7 +72,9 @@ final class LessonPacing implements Pacing {
 
     /// @param clock the cluster's
     /// @param flow delays the picture
-    LessonPacing(DilatableClock clock, RecordFlow flow) {
+    /// @param isBehind whether the picture of an episode has more to show; called in [#frame]
+    LessonPacing(DilatableClock clock, RecordFlow flow, BooleanSupplier isBehind) {
+        this.isBehind = isBehind;
         this.clock = clock;
         this.flow = flow;
     }
@@ -82,10 +89,21 @@ final class LessonPacing implements Pacing {
             picture = shown;
             framesToRead = FRAMES_TO_READ;
         }
+        // An episode ends by itself, unless the user has paused it.
+        boolean isOver = false;
+        while (!isOver) {
+            isOver = isShownInTime(shown) || !awaitsEpisode;
+        }
+    }
+
+    /// On a busy machine the picture may be late. The lesson does not wait for it any longer then.
+    private static boolean isShownInTime(CompletableFuture<Void> shown)
+            throws InterruptedException {
         try {
             shown.get(PICTURE_MS_MAX, TimeUnit.MILLISECONDS);
+            return true;
         } catch (TimeoutException e) {
-            // The picture is late on a busy machine. The lesson does not wait for it any longer.
+            return false;
         } catch (ExecutionException e) {
             throw new IllegalStateException("a picture does not fail", e);
         }
@@ -152,6 +170,8 @@ final class LessonPacing implements Pacing {
         isShown = shown;
         if (!shown && picture != null) {
             picture.complete(null);
+            picture = null;
+            awaitsEpisode = false;
         }
         pauseOrResume(true);
     }
@@ -161,7 +181,14 @@ final class LessonPacing implements Pacing {
     /// @param frameMs the pulse's time
     synchronized void frame(Snapshot now, long frameMs) {
         CompletableFuture<Void> awaited = picture;
-        if (awaited != null) {
+        boolean hadEpisode = awaitsEpisode;
+        awaitsEpisode = awaited != null && isBehind.getAsBoolean();
+        if (awaitsEpisode != hadEpisode) {
+            pauseOrResume(true);
+        }
+        if (awaitsEpisode) {
+            framesToRead = FRAMES_TO_READ;
+        } else if (awaited != null) {
             if (framesToRead > 0 && --framesToRead == 0) {
                 pictureAtMs = flow.settledAtMs();
             }
@@ -178,7 +205,8 @@ final class LessonPacing implements Pacing {
     private void pauseOrResume(boolean isQuiet) {
         long sinceMs = clock.nowMs() - actedAtMs;
         boolean isOver = sinceMs >= EFFECT_MS_MAX || (isQuiet && sinceMs >= EFFECT_MS_MIN);
-        boolean pauses = isFrozen || (isShown && waits && isOver && runningActions == 0);
+        boolean pauses =
+                isFrozen || awaitsEpisode || (isShown && waits && isOver && runningActions == 0);
         if (pauses && !isPaused && !clock.isPaused()) {
             isPaused = true;
             clock.pause();

@@ -7,6 +7,7 @@ import dev.vitrine.model.projection.finding.FindingsFeed;
 import dev.vitrine.model.projection.finding.Trouble;
 import dev.vitrine.model.projection.news.News;
 import dev.vitrine.model.projection.news.NewsFeed;
+import dev.vitrine.model.projection.news.PhaseText;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.model.projection.snapshot.Snapshot.NodeState;
@@ -41,11 +42,19 @@ final class WelcomeAnswer {
 
     /// Takes each snapshot of one cluster.
     ///
+    /// @param phase of the episode on the screen
     /// @return empty until a broker has been down
-    Optional<Text> take(Snapshot now) {
+    Optional<Text> take(Snapshot now, Optional<PhaseText> phase) {
         follow(now);
         if (!hasBegun) {
             return Optional.empty();
+        }
+        if (phase.isPresent()) {
+            Message more = phase.get().more();
+            return Optional.of(
+                    new Text(
+                            say(asShown(phase.get().text(), now)),
+                            more.isEmpty() ? orders(now) : say(asShown(more, now))));
         }
         List<News> ofBrokers =
                 feed.of(now).stream()

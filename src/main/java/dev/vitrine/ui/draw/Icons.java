@@ -78,6 +78,14 @@ final class Icons {
                     g.fillOval(x + i * 4.5 - 1.2, y - 1.2, 2.4, 2.4);
                 }
             }
+            case HEART -> {
+                g.fillOval(x - 6.5, y - 5.5, 7, 7);
+                g.fillOval(x - 0.5, y - 5.5, 7, 7);
+                g.fillPolygon(
+                        new double[] {x - 5.8, x, x + 5.8, x},
+                        new double[] {y + 0.2, y - 2, y + 0.2, y + 6.5},
+                        4);
+            }
             case ALERT -> {
                 g.setLineWidth(2);
                 g.strokeLine(x, y - 4.5, x, y + 1);

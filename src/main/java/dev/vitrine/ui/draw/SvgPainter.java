@@ -253,6 +253,20 @@ public final class SvgPainter {
                 line(tip - 3, y - 3, tip, y).stroke(paint, 1.6, Shape.Dash.SOLID).end();
                 line(tip - 3, y + 3, tip, y).stroke(paint, 1.6, Shape.Dash.SOLID).end();
             }
+            case HEART -> {
+                circle(x - 3, y - 2, 3.5).fill(paint).end();
+                circle(x + 3, y - 2, 3.5).fill(paint).end();
+                open("path")
+                        .attribute(
+                                "d",
+                                "M "
+                                        + number(x - 5.8)
+                                        + " "
+                                        + number(y + 0.2)
+                                        + " l 5.8 -2.2 l 5.8 2.2 l -5.8 6.3 z")
+                        .fill(paint)
+                        .end();
+            }
             case DOTS -> {
                 for (int i = -1; i <= 1; i++) {
                     circle(x + i * 4.5, y, 1.2).fill(paint).end();

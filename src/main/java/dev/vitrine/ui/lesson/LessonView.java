@@ -19,6 +19,7 @@ import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Phase;
 import dev.vitrine.ui.panel.OfferSource;
 import dev.vitrine.ui.panel.PanelParts;
+import dev.vitrine.ui.panel.PhaseRow;
 import dev.vitrine.ui.theme.Theme;
 import dev.vitrine.ui.view.View;
 
@@ -64,6 +65,9 @@ public final class LessonView extends BorderPane {
 
     /// The sentence on what just happened is in the lowest part of the stage, which has no cards.
     private static final double CAUSE_GAP = 3;
+
+    /// The messages of an episode travel there, so its caption reaches into the strip.
+    private static final double PHASES_LOWER = 18;
 
     private static final double STRIP_SHARE = 0.26;
 
@@ -218,12 +222,14 @@ public final class LessonView extends BorderPane {
     private boolean isAlone;
 
     /// @param stage draws the cluster for the lesson
+    /// @param phases stands beside the caption of the stage
     /// @param glossary opens beside the stage
     /// @param covered covers a node with the window's messages
     public LessonView(
             LessonModel model,
             Actions actions,
             DrawingView stage,
+            PhaseRow phases,
             GlossaryPanel glossary,
             UnaryOperator<Node> covered) {
         this.model = model;
@@ -261,7 +267,14 @@ public final class LessonView extends BorderPane {
                 .bind(
                         Bindings.and(header.checksProperty(), Bindings.not(model.lectureProperty()))
                                 .and(model.diagnosis().hiddenProperty().not()));
-        StackPane middle = new StackPane(pictures, cause);
+        HBox caption = new HBox(CAUSE_GAP * 2, phases, cause);
+        caption.setAlignment(Pos.BOTTOM_CENTER);
+        caption.setMaxHeight(USE_PREF_SIZE);
+        caption.setMinWidth(0);
+        caption.setPickOnBounds(false);
+        cause.managedProperty().bind(cause.visibleProperty());
+        StackPane middle = new StackPane(pictures);
+
         stage.tellRecords();
         inPlaceOfStage.setMinSize(0, 0);
         inPlaceOfStage.setVisible(false);
@@ -273,8 +286,8 @@ public final class LessonView extends BorderPane {
         beside.getStyleClass().add("v-stage");
         middle.getStyleClass().add("v-stage");
         middle.setMinSize(0, 0);
-        StackPane.setAlignment(cause, Pos.BOTTOM_CENTER);
-        StackPane.setMargin(cause, new Insets(0, 24, CAUSE_GAP, 24));
+        StackPane.setAlignment(caption, Pos.BOTTOM_CENTER);
+        StackPane.setMargin(caption, new Insets(0, 24, CAUSE_GAP, 24));
         header.wordsProperty().bindBidirectional(glossary.openProperty());
         glossary.openProperty()
                 .addListener((of, before, now) -> {
@@ -284,10 +297,17 @@ public final class LessonView extends BorderPane {
                 });
         setRight(beside);
         setTop(header);
-        BorderPane center = new BorderPane(covered.apply(middle));
+        StackPane withCaption = new StackPane(covered.apply(middle), caption);
+        withCaption.setMinSize(0, 0);
+        BorderPane center = new BorderPane(withCaption);
         SettingChoices choices = new SettingChoices(model, actions::change);
         narrow.subscribe(isNarrow -> arrangeWidth(isNarrow, center, choices));
         center.setMinSize(0, 0);
+        phases.visibleProperty()
+                .subscribe(hasPhases -> {
+                    caption.setTranslateY(hasPhases ? PHASES_LOWER : 0);
+                    center.setViewOrder(hasPhases ? -1 : 0);
+                });
         setCenter(center);
         model.lectureProperty().subscribe(this::arrangeLecture);
         model.phaseProperty().subscribe(phase -> arrange());

@@ -42,6 +42,7 @@ public final class WindowModel {
 
     private Map<String, String> brokerSettings = Map.of();
     private long nowMs;
+    private long momentMs;
 
     /// Time of the newest frame. The engine's time may be slow or paused.
     private long frameMs;
@@ -90,15 +91,17 @@ public final class WindowModel {
     ///
     /// @param nowMs the engine's time
     public void show(Snapshot next, long nowMs) {
-        show(next, next, nowMs);
+        show(next, next, nowMs, nowMs);
     }
 
     /// Takes the next snapshot.
     ///
     /// @param drawn the state on the stage
     /// @param nowMs the engine's time
+    /// @param drawnMs the same on the stage
     @SuppressWarnings("ReferenceEquality") // An unchanged snapshot is the same object.
-    public void show(Snapshot next, Snapshot drawn, long nowMs) {
+    public void show(Snapshot next, Snapshot drawn, long nowMs, long drawnMs) {
+        momentMs = Math.max(drawnMs, drawn.atMs());
         this.nowMs = Math.max(nowMs, next.atMs());
         snapshot = next;
         boolean isNew = drawn != moment;
@@ -149,7 +152,12 @@ public final class WindowModel {
     }
 
     private Inspection inspect() {
-        return new Inspector(moment, nowMs, brokerSettings, faults.get()).of(selection.get());
+        return new Inspector(moment, momentMs, brokerSettings, faults.get()).of(selection.get());
+    }
+
+    /// The engine's time of the [#moment].
+    public long momentMs() {
+        return momentMs;
     }
 
     /// The state of the cluster at the shown time.

@@ -42,7 +42,11 @@ public final class NewsBar extends BorderPane {
     /// The buttons of a narrow window have a line of their own.
     private static final double BUTTONS_HEIGHT = 32;
 
+    /// The place of the sentence, below the row of phases.
+    private static final int SENTENCE = 1;
+
     private static final PseudoClass PAST = PseudoClass.getPseudoClass("past");
+    private static final PseudoClass WITH_PHASES = PseudoClass.getPseudoClass("with-phases");
     private static final PseudoClass SMALL = PseudoClass.getPseudoClass("small");
 
     /// Runs what the bar requests.
@@ -99,7 +103,10 @@ public final class NewsBar extends BorderPane {
     private final FlowPane buttons = new FlowPane(6, 6, main, further);
     private @Nullable State shown;
 
-    public NewsBar(Actions actions) {
+    /// @param phases stands above the sentence
+    public NewsBar(Actions actions, PhaseRow phases) {
+        phases.visibleProperty()
+                .subscribe(isShown -> pseudoClassStateChanged(WITH_PHASES, isShown));
 
         this.actions = actions;
         setId("news");
@@ -120,7 +127,7 @@ public final class NewsBar extends BorderPane {
         again.setOnAction(event -> actions.showAgain());
         why.setOnAction(event -> actions.why());
         lesson.setOnAction(event -> actions.startLesson());
-        lines.getChildren().addAll(sentence(""), more);
+        lines.getChildren().addAll(phases, sentence(""), more);
         lines.setAlignment(Pos.CENTER_LEFT);
         lines.setMinSize(0, 0);
         setCenter(lines);
@@ -170,7 +177,7 @@ public final class NewsBar extends BorderPane {
 
     /// Asks for the same sentence again, because its phrases have changed.
     public void renewSentence() {
-        lines.getChildren().set(0, sentence(shown == null ? "" : shown.text()));
+        lines.getChildren().set(SENTENCE, sentence(shown == null ? "" : shown.text()));
     }
 
     /// @param count the findings that the sentence leaves out
@@ -189,7 +196,7 @@ public final class NewsBar extends BorderPane {
         time.setText(now.time());
         PanelParts.show(time, !now.time().isEmpty());
         if (before == null || !before.text().equals(now.text())) {
-            lines.getChildren().set(0, sentence(now.text()));
+            lines.getChildren().set(SENTENCE, sentence(now.text()));
         }
         more.setText(now.more());
         PanelParts.show(more, !now.more().isEmpty());

@@ -140,6 +140,7 @@ public final class CurrentSession {
 
     /// The same for a fault or a repair. It may pass a slow command.
     public void changeFaults(String name, Consumer<Session> action, Undo.Step back) {
+        travel.episodes().act();
         CompletableFuture<Session> done = attempt(Order.PASSES_SLOW, action);
         undo.push(name, done, back);
         showFailure(done);
@@ -159,6 +160,7 @@ public final class CurrentSession {
     ///
     /// @return completes on the JavaFX thread; the message of a failure is a sentence
     public CompletableFuture<Session> attempt(Consumer<Session> action) {
+        travel.episodes().act();
         return attempt(Order.STRICT, action);
     }
 
@@ -196,6 +198,7 @@ public final class CurrentSession {
 
     /// Undoes the last action, when the commands before have ended.
     public void undo() {
+        travel.episodes().act();
         whenReady(now ->
                 undo.press()
                         .ifPresentOrElse(
@@ -268,7 +271,7 @@ public final class CurrentSession {
     }
 
     public LogPort logs() {
-        return new ShownLogs(travel::data, commands::ask);
+        return new ShownLogs(travel::data, travel::shownLedger, commands::ask);
     }
 
     public LedgerPort ledger() {

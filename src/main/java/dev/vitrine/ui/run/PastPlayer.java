@@ -25,6 +25,9 @@ public final class PastPlayer {
     /// After a slow frame the picture does not jump further than this.
     private static final long FRAME_MS_MAX = 250;
 
+    /// How far the past is played ahead of the picture of an episode.
+    private static final long AHEAD_MS = 2_500;
+
     private record Leg(long fromMs, long toMs, long lastsMs) {}
 
     private final TimeTravel travel;
@@ -91,10 +94,21 @@ public final class PastPlayer {
         isPlaying = isPlaying();
         if (isPlaying && !legs.isEmpty()) {
             replayFor(passedMs);
+        } else if (isPlaying && travel.episodes().isBehind()) {
+            stayAhead();
         } else if (isPlaying && shownMs >= travel.recording().lastMs()) {
             end(isOfLiveRun());
         } else if (isPlaying) {
             show(shownMs + passedMs);
+        }
+    }
+
+    /// An episode needs to know its next phases. Long steps keep the two reads of the recording
+    /// from disturbing each other.
+    private void stayAhead() {
+        long pictureMs = travel.episodes().shown().nowMs();
+        if (shownMs < pictureMs + AHEAD_MS / 2) {
+            show(pictureMs + AHEAD_MS);
         }
     }
 

@@ -10,6 +10,7 @@ import dev.vitrine.model.projection.snapshot.FrameTraffic;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.picture.StageLayout;
 import dev.vitrine.picture.frames.topics.FlowLayout;
+import dev.vitrine.picture.motion.episode.LatePicture;
 import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.picture.sides.SidesLayout;
 import dev.vitrine.run.LiveRun;
@@ -36,6 +37,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /// Shows one run, live or recorded, with its own stage, selection and time. It only reads the run.
@@ -91,6 +93,13 @@ public final class RunView implements AutoCloseable {
 
     private final BooleanProperty showsSides = new SimpleBooleanProperty(this, "showsSides");
     private final BooleanProperty watched = new SimpleBooleanProperty(this, "watched");
+
+    /// The moment that the stage has got last; null before the first.
+    private LatePicture.@Nullable Moment picture;
+
+    private boolean wasPast;
+    private boolean isFilmed;
+    private boolean holdsEpisodes;
     private boolean showsTopics;
     private boolean isShown = true;
 
@@ -104,7 +113,10 @@ public final class RunView implements AutoCloseable {
         travel = new TimeTravel(commands, this::changeRun);
         pulse = new Pulse(this::show, this::frame, this::followStage, travel, this::tick, pace);
         this.commands = commands;
-        records = new StageRecords(new ShownLogs(travel::data, commands::ask), System::nanoTime);
+        records =
+                new StageRecords(
+                        new ShownLogs(travel::data, travel::shownLedger, commands::ask),
+                        System::nanoTime);
         layout.setContents(records);
         layout.setReceived(travel::received);
         flow.setContents(records);
@@ -305,11 +317,61 @@ public final class RunView implements AutoCloseable {
     public void show(Snapshot snapshot, long nowMs) {
         watched.set(snapshot.isWatched() || travel.isWatching());
         model.showFaults(travel.faults());
-        stage.show(snapshot, nowMs);
-        model.show(snapshot, moment.take(), nowMs);
-        if (listener != null) {
-            listener.onSnapshot(snapshot, nowMs);
+        if (continues(snapshot, nowMs)) {
+            travel.episodes().take(snapshot, nowMs);
+        } else {
+            travel.episodes().jumpTo(snapshot, nowMs);
         }
+        wasPast = travel.isPast();
+        showPicture(snapshot, nowMs);
+    }
+
+    /// Whether the cluster has gone on by itself to a snapshot, so that its episodes can be played.
+    private boolean continues(Snapshot next, long nowMs) {
+        long events = next.counters().events();
+        if (hasRight
+                || model.snapshot().nodes().isEmpty()
+                || travel.isPast() != wasPast
+                || events < model.snapshot().counters().events()
+                || (events > travel.recording().size() && !isFilmed)) {
+            return false;
+        }
+        if (travel.isPast()) {
+            return travel.player().isPlaying()
+                    ? !travel.player().isReplaying()
+                    : nowMs == model.nowMs();
+        }
+        // While the user steps through the time, each step is shown as it is.
+        return !isShown
+                || !next.traffic().paused()
+                || travel.episodes().phase().isPresent()
+                || travel.episodes().isBehind();
+    }
+
+    /// @param newest the stage is behind it during an episode
+    private void showPicture(Snapshot newest, long nowMs) {
+        LatePicture.Moment late = travel.episodes().shown();
+        picture = late;
+        var _ = layout.setPhase(travel.episodes().phase().orElse(null));
+        stage.show(late.snapshot(), late.nowMs());
+        model.show(newest, moment.take(), nowMs, late.nowMs());
+        if (listener != null) {
+            listener.onSnapshot(newest, nowMs);
+        }
+    }
+
+    /// Reads the moments of episodes from a run at once. Only for a caller with its own frame
+    /// clock.
+    public void film(RecordedRun run) {
+        isFilmed = true;
+        travel.episodes()
+                .setReader(
+                        (ms, min, max) -> CompletableFuture.completedFuture(run.at(ms, min, max)));
+    }
+
+    /// @param isHeld whether the picture of an episode stands still
+    public void holdEpisodes(boolean isHeld) {
+        holdsEpisodes = isHeld;
     }
 
     /// The present point of the running run, to return to it. Empty without a live run, and when
@@ -344,6 +406,10 @@ public final class RunView implements AutoCloseable {
     /// A frame begins. Only for a caller with its own frame clock, after [#stop].
     public void frame(long frameMs) {
         travel.player().frame(frameMs);
+        travel.episodes().frame(frameMs, holdsEpisodes);
+        if (layout.setPhase(travel.episodes().phase().orElse(null))) {
+            stage.redraw();
+        }
         model.frame(frameMs);
         stage.frame(frameMs);
         moment.frame(frameMs);
@@ -355,9 +421,12 @@ public final class RunView implements AutoCloseable {
     /// The stage also changes between two snapshots.
     @SuppressWarnings("ReferenceEquality") // An unchanged snapshot is the same object.
     private void followStage() {
+        if (travel.episodes().shown() != picture) {
+            showPicture(model.snapshot(), model.nowMs());
+        }
         Snapshot drawn = moment.take();
         if (drawn != model.moment()) {
-            model.show(model.snapshot(), drawn, model.nowMs());
+            model.show(model.snapshot(), drawn, model.nowMs(), travel.episodes().shown().nowMs());
             if (listener != null) {
                 listener.onMoment();
             }
@@ -407,7 +476,7 @@ public final class RunView implements AutoCloseable {
     public Score score() {
         return showsSides.get()
                 ? Score.NONE
-                : travel.data()
+                : travel.shownLedger()
                         .map(data -> Score.of(model.moment(), data.stored()))
                         .orElse(Score.NONE);
     }

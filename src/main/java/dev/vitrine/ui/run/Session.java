@@ -64,6 +64,10 @@ public final class Session implements AutoCloseable {
     private boolean isRemarkUrgent;
     private @Nullable SessionThread thread;
     private volatile boolean replaying;
+
+    /// The cluster's time at which [#fill] has ended.
+    private volatile long filledAtMs = Long.MIN_VALUE;
+
     private volatile @Nullable ClusterPlan plan;
     private @Nullable KeptCluster kept;
 
@@ -305,6 +309,7 @@ public final class Session implements AutoCloseable {
     /// @param notReady called there with the reason if that fails or takes too long
     /// @param failed called there after an internal error
     public void fill(List<Action> first, Consumer<String> notReady, Consumer<Throwable> failed) {
+        filledAtMs = Long.MAX_VALUE;
         inBackground(
                 () -> {
                     try {
@@ -324,9 +329,16 @@ public final class Session implements AutoCloseable {
                         if (!Thread.interrupted()) {
                             notReady.accept(String.valueOf(e.getMessage()));
                         }
+                    } finally {
+                        filledAtMs = cluster.clock().nowMs();
                     }
                 },
                 failed);
+    }
+
+    /// The cluster's time at which [#fill] has ended; the largest value until then.
+    public long filledAtMs() {
+        return filledAtMs;
     }
 
     private void performScripted(Action action) {

@@ -23,11 +23,20 @@ import java.util.function.Supplier;
 /// Reads the logs of the shown moment for the views.
 ///
 /// @param shown empty while there is nothing to read
+/// @param ledger the same moment, or an earlier one while the picture is late
 /// @param reader runs a read, which blocks
 public record ShownLogs(
         Supplier<Optional<RunData>> shown,
+        Supplier<Optional<RunData>> ledger,
         Function<Supplier<LogRange>, CompletableFuture<LogRange>> reader)
         implements LogPort {
+    /// For a picture that is never late.
+    public ShownLogs(
+            Supplier<Optional<RunData>> shown,
+            Function<Supplier<LogRange>, CompletableFuture<LogRange>> reader) {
+        this(shown, shown, reader);
+    }
+
     @Override
     public boolean isPast() {
         return shownRun() instanceof RecordedRun;
@@ -56,16 +65,16 @@ public record ShownLogs(
 
     @Override
     public @Nullable RecordFate fate(RecordId id) {
-        return shown.get().map(data -> data.fate(id)).orElse(null);
+        return ledger.get().map(data -> data.fate(id)).orElse(null);
     }
 
     @Override
     public List<ReadRun> readsSince(String consumer, long count) {
-        return shown.get().map(data -> data.readsSince(consumer, count)).orElse(List.of());
+        return ledger.get().map(data -> data.readsSince(consumer, count)).orElse(List.of());
     }
 
     @Override
     public @Nullable GroupPosition position(String group, TopicPartition partition) {
-        return shown.get().map(data -> data.position(group, partition)).orElse(null);
+        return ledger.get().map(data -> data.position(group, partition)).orElse(null);
     }
 }

@@ -4,6 +4,7 @@ import dev.vitrine.cluster.recording.Recording;
 import dev.vitrine.cluster.workload.ReceivedRecord;
 import dev.vitrine.engine.event.Event;
 import dev.vitrine.model.fault.Fault;
+import dev.vitrine.picture.motion.episode.EpisodePlayer;
 import dev.vitrine.run.LiveRun;
 import dev.vitrine.run.RecordedMoment;
 import dev.vitrine.run.RecordedRun;
@@ -27,6 +28,7 @@ public final class TimeTravel implements AutoCloseable {
     private final Runnable onAnotherRun;
     private final Branches branches;
     private final PastPlayer player = new PastPlayer(this);
+    private final EpisodePlayer episodes = new EpisodePlayer(this::readLate);
 
     /// The shown run. New events are added to the current run.
     private Recording recording;
@@ -61,6 +63,7 @@ public final class TimeTravel implements AutoCloseable {
     /// @param origin the fork that starts this run; null for none
     void begin(Branch.@Nullable Origin origin) {
         branches.begin(new Recording(), origin);
+        episodes.reset();
         run = null;
         goLive();
     }
@@ -78,6 +81,7 @@ public final class TimeTravel implements AutoCloseable {
             case WatchedRun _ -> {}
             case RecordedRun(Recording recorded) -> {
                 branches.begin(recorded, null);
+                episodes.reset();
                 recording = recorded;
                 goTo(recorded.lastMs());
             }
@@ -155,12 +159,28 @@ public final class TimeTravel implements AutoCloseable {
 
     private void turnTo(Branch branch) {
         branches.show(branch);
+        episodes.reset();
         recording = branch.recording();
         onAnotherRun.run();
     }
 
     public PastPlayer player() {
         return player;
+    }
+
+    /// Shows an earlier moment than the newest one while it plays an episode.
+    public EpisodePlayer episodes() {
+        return episodes;
+    }
+
+    private CompletableFuture<RecordedMoment> readLate(long ms, long eventsMin, long eventsMax) {
+        RecordedRun of = new RecordedRun(recording);
+        return commands.ask(() -> of.at(ms, eventsMin, eventsMax));
+    }
+
+    /// The ledger of the moment on the screen, which is late during an episode.
+    public Optional<RunData> shownLedger() {
+        return Optional.<RunData>ofNullable(episodes.shown().recorded()).or(this::data);
     }
 
     public Branches branches() {

@@ -291,6 +291,14 @@ final class ClientDetailClaims {
                                 "did startProducer name " + it.client() + " .*transactionalId.*"));
         claims.add(
                 "client",
+                "partition.assignment.strategy(?:: |=)@",
+                (it, truth) ->
+                        truth.plan(it.client())
+                                .settings()
+                                .get("partition.assignment.strategy")
+                                .endsWith(it.word(1)));
+        claims.add(
+                "client",
                 "(isolation.level|auto.offset.reset)(?:: |=)@",
                 (it, truth) -> truth.hasSetting(it.client(), it.word(1), it.word(2)));
         claims.skip(

@@ -56,6 +56,7 @@ final class Judge {
     private final Map<String, Integer> falseLooks = new HashMap<>();
     private final LastingHarms harms = new LastingHarms();
     private final OtherWay otherWay = new OtherWay();
+    private final EpisodeWitness episodes = new EpisodeWitness();
     private final Map<String, String> objections = new LinkedHashMap<>();
     private Set<Statement> said = Set.of();
     private Moment last;
@@ -74,6 +75,11 @@ final class Judge {
         last = now;
         checkSound(now);
         checkComplete(now);
+        episodes.take(now.events(), now.truth().history);
+        episodes.objections(now.shown()).forEach(what -> object("phase", what, now.truth()));
+        episodes.unexplained(now.shown())
+                .forEach(what ->
+                        object("episode", "not in exactly one episode: " + what, now.truth()));
         otherWay.take(now.events());
         otherWay.objection(now.shown()).ifPresent(what -> object("other way", what, now.truth()));
         newestSentenceMs = Math.max(newestSentenceMs, screen.sentenceMs());

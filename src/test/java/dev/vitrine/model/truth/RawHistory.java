@@ -28,6 +28,7 @@ final class RawHistory {
     private final List<Fact> facts = new ArrayList<>();
     private final Map<String, String> topicIds = new HashMap<>();
     private final Map<String, String> settings = new HashMap<>();
+    private final Set<Event> ofCoordinators = new HashSet<>();
     private final Set<String> found = new HashSet<>();
     private final Set<String> deletedIds = new HashSet<>();
     final Map<String, Event.PartitionChanged> partitions = new TreeMap<>();
@@ -89,6 +90,11 @@ final class RawHistory {
 
     /// The last look at which a fault was in effect, or a node did not work.
     long troubledAtMs;
+
+    /// Whether a report of a group came from its coordinator, and not from a former one.
+    boolean isOfCoordinator(Event.GroupChanged report) {
+        return ofCoordinators.contains(report);
+    }
 
     void take(Event event) {
         outcome.take(event);
@@ -177,6 +183,7 @@ final class RawHistory {
             case Event.GroupChanged e
                     when coordinator(e.group()) == e.node() || coordinator(e.group()) < 0 -> {
                 groups.put(e.group(), e);
+                ofCoordinators.add(e);
                 e.members().forEach(each -> clients.putIfAbsent(each.memberId(), each.clientId()));
                 add(e, e.group() + " " + e.state());
             }

@@ -11,9 +11,37 @@ final class Situations {
     /// `-Dsituations=lost.*` chooses some by their names.
     static Stream<Arguments> chosen() {
         String names = System.getProperty("situations", ".*");
-        return Stream.of(all(), shapes(), outcomes(), causes())
+        return Stream.of(all(), shapes(), outcomes(), causes(), films())
                 .flatMap(each -> each)
                 .filter(each -> each.get()[0].toString().matches(names));
+    }
+
+    /// A third member joins a group of each protocol. `EpisodeFilmTest` films the stored runs.
+    private static Stream<Arguments> films() {
+        return Stream.of(
+                film("eager", ""),
+                film(
+                        "cooperative",
+                        ",'settings':{'partition.assignment.strategy':'org.apache.kafka.clients.consumer.CooperativeStickyAssignor'}"),
+                film("consumer", ",'settings':{'group.protocol':'consumer'}"));
+    }
+
+    private static Arguments film(String protocol, String settings) {
+        return Arguments.of(
+                "film-" + protocol,
+                """
+                {'createTopic':{'name':'orders','replicas':[[1,2,3],[2,3,1],[3,1,2]]}}
+                {'startProducer':{'name':'shop','topic':'orders'}}
+                {'send':{'producer':'shop','records':4,'partition':0}}
+                {'send':{'producer':'shop','records':4,'partition':1}}
+                {'send':{'producer':'shop','records':4,'partition':2}}
+                {'startConsumer':{'name':'cook1','topics':['orders'],'group':'kitchen'%1$s}}
+                {'startConsumer':{'name':'cook2','topics':['orders'],'group':'kitchen'%1$s}}
+                8 s
+                {'startConsumer':{'name':'cook3','topics':['orders'],'group':'kitchen'%1$s}}
+                4 s
+                """
+                        .formatted(settings));
     }
 
     private static Stream<Arguments> all() {

@@ -234,6 +234,7 @@ final class DiagnosticsElementsTest {
                         none.quorum(),
                         changes,
                         List.of(),
+                        List.of(),
                         none.metrics(),
                         List.of(),
                         none.rights(),

@@ -6,122 +6,110 @@ import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawingBuilder;
-import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.Paint;
 import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.ShapeKey;
 import dev.vitrine.picture.shapes.TextStyle;
 
 import org.junit.jupiter.api.Test;
 
-import java.util.List;
-
-/// Texts stay readable between two layouts.
+/// Shapes move from one drawing to the next by their keys.
 final class MovingShapesTest {
-    /// Old shapes have faded out by then, and new ones have not begun to fade in.
-    private static final double HALFWAY = MovingShapes.ARRIVED / 2;
 
-    @Test
-    void pillMovesWithItsText() {
-        Drawing between = MovingShapes.between(pill(100, "stored"), pill(200, "stored"), HALFWAY);
+    private static final long LENGTH_MS = 400;
+    private static final long HALFWAY_MS = LENGTH_MS / 2;
+    private static final ShapeKey BADGE = ShapeKey.of("badge");
 
-        assertThat(between.shapes()).isEqualTo(pill(150, "stored").shapes());
+    private final MovingShapes shapes = new MovingShapes();
+
+    private Drawing between(Drawing here, Drawing there, long atMs) {
+        shapes.jumpTo(here);
+        shapes.moveTo(there, 0, LENGTH_MS);
+        return shapes.at(atMs);
     }
 
     @Test
-    void pillFadesWithItsText() {
-        Drawing here = pill(100, "in sync: 1, 2");
-        Drawing there = pill(200, "in sync: 1, 2, 3");
+    void aPillMovesWithItsText() {
+        assertThat(
+                        between(pill(BADGE, 100, "leader"), pill(BADGE, 200, "leader"), HALFWAY_MS)
+                                .shapes())
+                .isEqualTo(pill(BADGE, 150, "leader").shapes());
+    }
 
-        assertThat(MovingShapes.between(here, there, HALFWAY).shapes()).isEmpty();
-        assertThat(MovingShapes.between(here, there, 0.9).shapes())
+    @Test
+    void equalShapesOfDifferentThingsFade() {
+        Drawing there = pill(ShapeKey.of("other"), 200, "leader");
+
+        assertThat(between(pill(BADGE, 100, "leader"), there, HALFWAY_MS).shapes()).isEmpty();
+        assertThat(shapes.at(LENGTH_MS - 40).shapes())
                 .hasSize(2)
                 .hasOnlyElementsOfType(Shape.Translucent.class);
+        assertThat(shapes.at(LENGTH_MS)).isSameAs(there);
+        assertThat(shapes.isMoving()).isFalse();
     }
 
     @Test
-    void lineDoesNotCrossOthersToReachANewLineWithTheSameText() {
-        Drawing here = lines("Fay", "Ben", "Ann");
-        Drawing there = lines("Ann", "Fay", "Ben", "Ann");
-
-        List<Shape.Label> moving = MovingShapes.between(here, there, HALFWAY).labels();
-
-        assertThat(moving).extracting(Shape.Label::text).containsExactly("Fay", "Ben");
+    void aNumberChangesWithoutBlinking() {
+        assertThat(
+                        between(pill(BADGE, 100, "7 sent"), pill(BADGE, 100, "10 sent"), HALFWAY_MS)
+                                .labels())
+                .extracting(Shape.Label::text)
+                .containsExactly("10 sent");
     }
 
     @Test
-    void linesThatChangePlacesFade() {
-        Drawing between =
-                MovingShapes.between(
-                        lines("Ann", "Ben", "Cem"), lines("Ben", "Ann", "Cem"), HALFWAY);
+    void aChangeOnTheWayBeginsWhereTheShapeIs() {
+        Drawing halfway =
+                between(pill(BADGE, 100, "leader"), pill(BADGE, 200, "leader"), HALFWAY_MS);
 
-        assertThat(between.labels()).extracting(Shape.Label::text).containsExactly("Cem");
+        shapes.moveTo(pill(BADGE, 50, "leader"), HALFWAY_MS, LENGTH_MS);
+
+        assertThat(shapes.at(HALFWAY_MS).shapes()).isEqualTo(halfway.shapes());
+        assertThat(shapes.at(LENGTH_MS).shapes()).isEqualTo(pill(BADGE, 100, "leader").shapes());
     }
 
     @Test
-    void numberChangesWithoutBlinking() {
-        Drawing between = MovingShapes.between(lines("7 sent"), lines("10 sent"), HALFWAY);
+    void aBlockGrowsIntoACellAndTakesItsColour() {
+        Drawing here = plate(20, Paint.of(Colour.FAINT));
+        Drawing there = plate(40, Paint.of(Colour.ACCENT));
 
-        assertThat(between.labels()).extracting(Shape.Label::text).containsExactly("10 sent");
-    }
+        Shape.Plate early = (Shape.Plate) between(here, there, 50).shapes().getFirst();
 
-    @Test
-    void cardOfAClientMovesWithItsNewContent() {
-        Drawing between =
-                MovingShapes.between(card(0, "cook", "busy"), card(100, "cook", "left"), HALFWAY);
-
-        assertThat(between.shapes()).isEqualTo(card(50, "cook", "left").shapes());
-    }
-
-    @Test
-    void cardThatWidensShowsOnlyWhatFits() {
-        DrawingBuilder narrow = builder();
-        narrow.add(
-                new DrawnElement(
-                        "cook", DrawnElement.Role.CLIENT, "", "", "", new Box(0, 0, 50, 60)));
-
-        Drawing between =
-                MovingShapes.between(narrow.drawing(400, 200), card(0, "cook", "took it over"), 0);
-
-        assertThat(between.labels()).extracting(Shape.Label::text).containsExactly("cook");
+        assertThat(early.fill()).isNotIn(Paint.of(Colour.FAINT), Paint.of(Colour.ACCENT));
+        assertThat(shapes.at(HALFWAY_MS).shapes())
+                .isEqualTo(plate(30, Paint.of(Colour.ACCENT)).shapes());
     }
 
     /// Only the box is painted again, so letters outside it would stay on the screen.
     @Test
-    void textThatGrowsHasItsWholeBoxOnTheWay() {
+    void aTextThatGrowsHasItsWholeBoxOnTheWay() {
         Drawing large = text(TextStyle.TITLE);
 
-        Shape.Label moving =
-                MovingShapes.between(text(TextStyle.SMALL), large, HALFWAY).labels().getFirst();
+        Shape.Label moving = between(text(TextStyle.SMALL), large, HALFWAY_MS).labels().getFirst();
 
         assertThat(moving.box().width()).isEqualTo(large.labels().getFirst().box().width());
     }
 
-    private static Drawing card(double y, String name, String state) {
-        DrawingBuilder drawing = builder();
-        Box box = new Box(0, y, 120, 60);
-        drawing.add(new DrawnElement(name, DrawnElement.Role.CLIENT, name, "", "", box));
-        drawing.label(10, y + 15, name, TextStyle.TITLE, Colour.TEXT, Paint.of(Colour.CARD));
-        drawing.label(10, y + 40, state, TextStyle.BODY, Colour.MUTED, Paint.of(Colour.CARD));
-        return drawing.drawing(400, 200);
-    }
-
     private static Drawing text(TextStyle style) {
         DrawingBuilder drawing = new DrawingBuilder((text, _) -> style.size() * text.length());
-        drawing.label(10, 20, "2 pizzas", style, Colour.MUTED, Paint.of(Colour.CARD));
+        try (var _ = drawing.as(BADGE)) {
+            drawing.label(10, 20, "2 pizzas", style, Colour.MUTED, Paint.of(Colour.CARD));
+        }
         return drawing.drawing(400, 200);
     }
 
-    private static Drawing pill(double x, String text) {
+    private static Drawing plate(double height, Paint fill) {
         DrawingBuilder drawing = builder();
-        drawing.pill(x, 50, text, Colour.GOOD_TEXT, true);
+        drawing.add(
+                BADGE,
+                new Shape.Plate(new Box(0, 0, 40, height), 4, fill, null, 0, Shape.Dash.SOLID));
         return drawing.drawing(400, 200);
     }
 
-    private static Drawing lines(String... texts) {
+    private static Drawing pill(ShapeKey key, double x, String text) {
         DrawingBuilder drawing = builder();
-        for (int i = 0; i < texts.length; i++) {
-            drawing.label(
-                    10, 20 + 20 * i, texts[i], TextStyle.BODY, Colour.MUTED, Paint.of(Colour.CARD));
+        try (var _ = drawing.as(key)) {
+            drawing.pill(x, 50, text, Colour.GOOD_TEXT, true);
         }
         return drawing.drawing(400, 200);
     }

@@ -41,6 +41,11 @@ public final class CausesFold implements Copyable {
         return changes.view();
     }
 
+    /// The changes from a number on, oldest first.
+    public List<ClusterChange> since(long seq) {
+        return changes.since(seq);
+    }
+
     public Obstacles obstacles() {
         return obstacles.view(timeouts.view(), throttling.view());
     }

@@ -28,6 +28,10 @@ final class ChangeLog implements Copyable {
         return ring.view();
     }
 
+    List<ClusterChange> since(long seq) {
+        return ring.since(seq);
+    }
+
     /// The number that the next change will have.
     long nextSeq() {
         return ring.nextSeq();

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.LongStream;
 
 /// The last N items, numbered from 0. Their list is copied only after a change.
 public final class RingBuffer<T> implements Copyable {
@@ -51,6 +52,15 @@ public final class RingBuffer<T> implements Copyable {
         items.set(index, by.apply(items.get(index)));
         changed = true;
         return true;
+    }
+
+    /// The items from a number on, oldest first.
+    public List<T> since(long seq) {
+        return seq >= nextSeq
+                ? List.of()
+                : LongStream.range(Math.max(seq, firstSeq()), nextSeq)
+                        .mapToObj(each -> items.get((int) (each % max)))
+                        .toList();
     }
 
     /// Oldest first.

@@ -464,7 +464,7 @@ public final class TopicsFold implements Copyable {
     }
 
     /// The number of partitions of a topic; 0 if it does not exist.
-    int partitions(String name) {
+    public int partitions(String name) {
         Topic topic = topics.get(name);
         return topic == null ? 0 : topic.partitions.size();
     }

@@ -11,12 +11,14 @@ import dev.vitrine.support.text.Message;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /// One sentence on what happened in the cluster, and why: the short form of a
 /// [dev.vitrine.model.projection.cause.CauseChain]. It has only the words of the lessons.
 ///
 /// @param changes those that it tells, oldest first
-public record News(Kind kind, Message text, List<ClusterChange> changes) {
+/// @param episode the id of the [Episode] whose result it tells; empty for other news
+public record News(Kind kind, Message text, List<ClusterChange> changes, OptionalLong episode) {
     /// The text for one partition with a new leader.
     static Message ofFailover(Object cause, int leader, Object partition) {
         return Message.of("%s, so broker %s now leads %s", cause, leader, partition);

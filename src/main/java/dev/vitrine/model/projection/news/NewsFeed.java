@@ -15,26 +15,31 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
 
-/// Finds the news in the changes of a snapshot. Changes of one moment that have the same cause get
-/// one sentence together. It keeps its result while the changes stay the same.
+/// Finds the news in the changes of a snapshot. The equal changes of an episode get one sentence
+/// together, and so do other changes of one moment that have the same cause. It keeps its result
+/// while the changes stay the same.
 public final class NewsFeed {
     static final long MOMENT_MS = 300;
 
     /// A client tries again and again. Within this time that is the same refusal.
     private static final long SAME_REFUSAL_MS = 15_000;
 
-    private record Story(Draft draft, List<ClusterChange> changes) {
+    private record Story(Draft draft, List<ClusterChange> changes, OptionalLong episode) {
         boolean takes(ClusterChange change) {
             long gapMs = change.atMs() - changes.getLast().atMs();
-            return gapMs <= (draft.kind() == News.Kind.REFUSAL ? SAME_REFUSAL_MS : MOMENT_MS);
+            return episode.isPresent()
+                    || gapMs <= (draft.kind() == News.Kind.REFUSAL ? SAME_REFUSAL_MS : MOMENT_MS);
         }
 
         News news() {
             return new News(
                     draft.kind(),
                     Message.of("%s.", draft.sentence().apply(changes)),
-                    List.copyOf(changes));
+                    List.copyOf(changes),
+                    episode);
         }
     }
 
@@ -55,15 +60,32 @@ public final class NewsFeed {
     private static List<News> find(List<ClusterChange> changes, Snapshot snapshot) {
         List<Story> stories = new ArrayList<>();
         Map<Object, Story> newest = new HashMap<>();
+        Map<Long, Long> episodes = new HashMap<>();
+        snapshot.diagnostics()
+                .episodes()
+                .forEach(episode ->
+                        episode.changes().forEach(seq -> episodes.put(seq, episode.id())));
         for (ClusterChange change : changes) {
             Draft draft = draft(changes, change);
             if (draft == null || isOfWorkers(change, snapshot)) {
                 continue;
             }
-            Object key = List.of(draft.kind(), draft.key());
+            OptionalLong episode =
+                    Stream.ofNullable(episodes.get(change.seq()))
+                            .mapToLong(Long::longValue)
+                            .findFirst();
+            // A cooperative rebalance assigns twice. The first assignment has the cause.
+            Object key =
+                    List.of(
+                            draft.kind(),
+                            episode,
+                            episode.isPresent()
+                                            && change.effect() instanceof ChangeEffect.GroupAssigned
+                                    ? change.about()
+                                    : draft.key());
             Story story = newest.get(key);
             if (story == null || !story.takes(change)) {
-                story = new Story(draft, new ArrayList<>());
+                story = new Story(draft, new ArrayList<>(), episode);
                 newest.put(key, story);
                 stories.add(story);
             }

@@ -9,6 +9,7 @@ import java.util.List;
 /// What an engineer looks at: the quorum, why something changed, invariants, metrics and incidents.
 ///
 /// @param changes changes with their causes, oldest first, at most [SnapshotLimits#CHANGES_MAX]
+/// @param episodes oldest first, at most [Episode#EPISODES_MAX]
 /// @param checks the invariants, in a fixed order
 /// @param incidents ordered by start: all open ones, and the newest [Incident#INCIDENTS_MAX] that
 ///   are over
@@ -18,6 +19,7 @@ import java.util.List;
 public record Diagnostics(
         QuorumStatus quorum,
         List<ClusterChange> changes,
+        List<Episode> episodes,
         List<InvariantResult> checks,
         Metrics metrics,
         List<Incident> incidents,
@@ -32,6 +34,7 @@ public record Diagnostics(
     public static final Diagnostics EMPTY =
             new Diagnostics(
                     QuorumStatus.EMPTY,
+                    List.of(),
                     List.of(),
                     List.of(),
                     Metrics.EMPTY,
@@ -49,6 +52,7 @@ public record Diagnostics(
         return new Diagnostics(
                 quorum,
                 changes,
+                episodes,
                 checks,
                 metrics,
                 incidents,

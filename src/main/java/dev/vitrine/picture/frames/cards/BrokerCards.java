@@ -22,6 +22,7 @@ import dev.vitrine.picture.shapes.NumberFormats;
 import dev.vitrine.picture.shapes.Paint;
 import dev.vitrine.picture.shapes.Palette;
 import dev.vitrine.picture.shapes.RecordHighlight;
+import dev.vitrine.picture.shapes.ShapeKey;
 import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.shapes.TextStyle;
 import dev.vitrine.picture.signs.Note;
@@ -52,7 +53,7 @@ public final class BrokerCards {
     private final StageGeometry geometry;
     private final Highlight highlight;
     private final List<ReplicaShape> replicaShapes = new ArrayList<>();
-    private final List<CardHeader.Name> names = new ArrayList<>();
+
     private final CardRows rows;
     private final Placer placer;
     private final SignRules rules;
@@ -109,11 +110,6 @@ public final class BrokerCards {
         return replicaShapes;
     }
 
-    /// The brokers' names, in their order.
-    public List<CardHeader.Name> names() {
-        return names;
-    }
-
     /// The height at which a replica's wires end; at the header when its row is not shown.
     public double wireY(int node, TopicPartition id) {
         Double y = rows.wireY(node, id);
@@ -133,7 +129,9 @@ public final class BrokerCards {
         for (NodeView node : scene.brokers()) {
             Box card = cardOf.get(node.id());
             if (card != null) {
-                card(node, card);
+                try (var _ = drawing.as(ShapeKey.ofNode(node.id(), scene.stateOf(node)))) {
+                    card(node, card);
+                }
             }
         }
     }
@@ -155,7 +153,7 @@ public final class BrokerCards {
                         Paint.of(ground),
                         nameY(card),
                         secondY);
-        names.add(header.name());
+
         double x = header.draw();
         Box name = geometry.nameLine(card);
         // What has no room in the header takes the last line of the card.

@@ -27,6 +27,7 @@ import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.NumberFormats;
 import dev.vitrine.picture.shapes.Paint;
 import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.ShapeKey;
 import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.shapes.TextStyle;
 import dev.vitrine.picture.words.FaultLabel;
@@ -83,15 +84,8 @@ public final class CardHeader {
     private final boolean isColumn;
     private final Name name;
 
-    /// A broker's name and the status light before it. They move with the card.
-    public record Name(Shape.Label label, Shape.Dot light) {
-        /// The name between here and its place on another card, at a `share` of the way from 0 to
-        /// 1.
-        public Name towards(Name other, double share) {
-            Box box = label.box().towards(other.label.box(), share);
-            return new Name(other.label.at(box), light.towards(other.light, share));
-        }
-    }
+    /// A broker's name and the status light before it.
+    private record Name(Shape.Label label, Shape.Dot light) {}
 
     /// Where the next badge goes, and where its line ends.
     private double x;
@@ -184,12 +178,14 @@ public final class CardHeader {
         return options().isLesson() && card.width() >= LARGE_FROM;
     }
 
-    public Name name() {
-        return name;
-    }
-
     /// @return where the free room of the second line starts
     public double draw() {
+        try (var _ = drawing.as(ShapeKey.of("header-" + node.id()))) {
+            return drawLines();
+        }
+    }
+
+    private double drawLines() {
         y = firstY;
         limit = isNarrow() ? card.right() - padding : buttons(y) - GAP;
         secondLimit = isNarrow() ? buttons(secondY) - GAP / 2 : card.right() - padding;
@@ -620,8 +616,11 @@ public final class CardHeader {
         double size = buttonSize();
         Box box = new Box(x, y - Math.floor(size / 2), size, size);
         Paint edge = Paint.of(node.isUp() ? Colour.CARD_BORDER : Colour.DEAD_BORDER);
-        drawing.add(new Shape.Plate(box, 6, null, edge, 1, Shape.Dash.SOLID));
-        drawing.add(new Shape.Icon(glyph, box, Paint.of(node.isUp() ? Colour.MUTED : Colour.TEXT)));
+        try (var _ = drawing.as(drawing.key().part(verb.name()))) {
+            drawing.add(new Shape.Plate(box, 6, null, edge, 1, Shape.Dash.SOLID));
+            drawing.add(
+                    new Shape.Icon(glyph, box, Paint.of(node.isUp() ? Colour.MUTED : Colour.TEXT)));
+        }
         DrawingAction action = new DrawingAction(verb, node.id());
         Pulsing.Effect effect = turn(verb);
         drawing.add(

@@ -33,6 +33,7 @@ import dev.vitrine.picture.shapes.Paint;
 import dev.vitrine.picture.shapes.Palette;
 import dev.vitrine.picture.shapes.RecordHighlight;
 import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.ShapeKey;
 import dev.vitrine.picture.signs.LogLines;
 import dev.vitrine.picture.signs.Placer;
 import dev.vitrine.picture.signs.marks.LogMarks;
@@ -148,7 +149,9 @@ public final class CardRows {
         List<PartitionView> all = orderedOn.getOrDefault(node.id(), List.of());
         int shown = geometry.shown(all.size());
         for (int row = 0; row < shown; row++) {
-            row(node, all.get(row), card, rowCentre(card, row), ground);
+            try (var _ = drawing.as(ShapeKey.ofReplica(all.get(row).id(), node.id()))) {
+                row(node, all.get(row), card, rowCentre(card, row), ground);
+            }
         }
         return shown;
     }

@@ -17,6 +17,7 @@ import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.Paint;
 import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.ShapeKey;
 import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.shapes.TextStyle;
 import dev.vitrine.picture.signs.Note;
@@ -87,7 +88,14 @@ record RoleWord(
     double draw(
             DrawingBuilder drawing, double x, double centreY, NodeView node, TopicPartition id) {
         double height = isLarge ? LARGE_HEIGHT : HEIGHT;
-        Box box = drawing.badge(x, centreY, height, text, style(), colour, fill, edge, dash);
+        ShapeKey key =
+                term == Term.LEADER
+                        ? ShapeKey.ofLeader(id, node.id())
+                        : ShapeKey.ofReplica(id, node.id()).part("role");
+        Box box;
+        try (var _ = drawing.as(key)) {
+            box = drawing.badge(x, centreY, height, text, style(), colour, fill, edge, dash);
+        }
         Subject replica = new Subject.OfReplica(id.topic(), id.partition(), node.id());
         SignMeaning meaning =
                 term == Term.LEADER

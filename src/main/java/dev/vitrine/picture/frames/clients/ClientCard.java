@@ -23,6 +23,7 @@ import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.Paint;
 import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.ShapeKey;
 import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.shapes.TextStyle;
 
@@ -115,6 +116,12 @@ public record ClientCard(
     @Override
     public void draw(DrawingBuilder drawing, Box box, Highlight highlight, ClientPlaces places) {
         places.add(client, box);
+        try (var _ = drawing.as(ShapeKey.ofClient(client.name(), look))) {
+            draw(drawing, box, highlight);
+        }
+    }
+
+    private void draw(DrawingBuilder drawing, Box box, Highlight highlight) {
         Paint ground = plate(drawing, box, client.isLit(highlight));
         Subject subject = new Subject.OfClient(client.name());
         Colour colour = ClientColours.colour(client);
@@ -125,7 +132,9 @@ public record ClientCard(
         double top = box.y() + spacing(detail);
         Box line = new Box(box.x() + padding, top, box.width() - 2 * padding, NAME);
         nameLine(drawing, line, ground);
-        CardPart.drawAll(drawing, all(), line.x(), line.bottom(), line.width(), ground);
+        try (var _ = drawing.as(drawing.key().part("parts"))) {
+            CardPart.drawAll(drawing, all(), line.x(), line.bottom(), line.width(), ground);
+        }
     }
 
     /// @return the colour behind the texts
@@ -158,7 +167,10 @@ public record ClientCard(
         double nameWidth = drawing.width(name(), style);
         // Without an edge for a badge, the name gives way.
         boolean hasEdge = spacing(detail) == SPACING;
-        double width = CardBadge.drawAll(drawing, badges, line, hasEdge ? nameWidth : 0, ground);
+        double width;
+        try (var _ = drawing.as(drawing.key().part("badges"))) {
+            width = CardBadge.drawAll(drawing, badges, line, hasEdge ? nameWidth : 0, ground);
+        }
         Colour colour = client.isHere() ? Colour.TEXT : Colour.MUTED;
         drawing.label(line.x(), y, drawing.fitName(name(), width, style), style, colour, ground);
         for (String aside : asides) {

@@ -14,6 +14,7 @@ import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.Paint;
 import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.ShapeKey;
 import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.shapes.TextStyle;
 
@@ -79,6 +80,12 @@ public record ClientOutline(
 
     @Override
     public void draw(DrawingBuilder drawing, Box box, Highlight highlight, ClientPlaces places) {
+        try (var _ = drawing.as(ShapeKey.ofClient(client, "outline"))) {
+            draw(drawing, box);
+        }
+    }
+
+    private void draw(DrawingBuilder drawing, Box box) {
         Paint ground =
                 start != null
                         ? Paint.mix(Colour.ACCENT, 0.08, Colour.STAGE)

@@ -339,7 +339,7 @@ public record ClientSummary(
             return badges;
         }
         StaleBadge stale = StaleBadge.of(scene.snapshot(), client.name(), scene.nowMs());
-        if (stale != null) {
+        if (stale != null && !scene.episode().areClientsLearning()) {
             badges.add(stale.badge());
         }
         ClientView view = client.view();

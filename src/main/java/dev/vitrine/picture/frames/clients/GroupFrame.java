@@ -13,6 +13,7 @@ import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.Paint;
 import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.ShapeKey;
 import dev.vitrine.picture.shapes.TextStyle;
 
 import java.util.ArrayList;
@@ -185,11 +186,14 @@ record GroupFrame(
                 highlight.has(subject)
                         || (isCounted && clients.stream().anyMatch(each -> each.isLit(highlight)));
         places.addGroup(name, box);
-        drawing.add(plate(box, selected));
         drawing.add(head.element(whole));
-        Box lastLine = drawHead(drawing, box);
-        CardPart.drawAll(
-                drawing, foot, lastLine.x(), bottom - FOOT_RISE, inner(box.width()), ground());
+        Box lastLine;
+        try (var _ = drawing.as(ShapeKey.ofGroup(name))) {
+            drawing.add(plate(box, selected));
+            lastLine = drawHead(drawing, box);
+            CardPart.drawAll(
+                    drawing, foot, lastLine.x(), bottom - FOOT_RISE, inner(box.width()), ground());
+        }
         if (isCounted) {
             String count = lines.getLast().text();
             drawing.add(

@@ -13,6 +13,7 @@ import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.Paint;
 import dev.vitrine.picture.shapes.Palette;
 import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.ShapeKey;
 import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.shapes.TextStyle;
 import dev.vitrine.picture.signs.Note;
@@ -48,28 +49,48 @@ public record Grid(
 
     /// @return for the [GridWires]
     public RowWindows draw() {
-        racks();
+        as("racks", this::racks);
         if (model.joinsBrokers()) {
             sharedColumn();
         } else {
             frame.brokers().forEach(this::column);
         }
-        new RowLabels(this).draw();
+        as("names", new RowLabels(this)::draw);
         RowWindows windows = new RowWindows(model, frame.level(), logs);
         ReplicaCells cells = new ReplicaCells(this, windows);
         for (NodeView node : frame.brokers()) {
-            frame.rows().forEach(row -> cells.draw(row, node));
+            for (GridRow row : frame.rows()) {
+                as(
+                        ShapeKey.ofReplica(row.partition().id(), node.id()),
+                        () -> cells.draw(row, node));
+            }
         }
-        frame.rows().forEach(new CopyWires(this)::draw);
-        frame.rows().forEach(new Piles(this)::draw);
+        frame.rows()
+                .forEach(row ->
+                        as("copies-" + row.partition().id(), () -> new CopyWires(this).draw(row)));
+        frame.rows()
+                .forEach(
+                        row -> as("pile-" + row.partition().id(), () -> new Piles(this).draw(row)));
         if (model.hasNetwork()) {
-            new BrokerNetwork(this).draw();
+            as("network", new BrokerNetwork(this)::draw);
         }
         new GroupColumns(this).draw();
         if (model.scene().showsCoordinators() && !model.joinsBrokers()) {
             new CoordinatorMarks(this).draw();
         }
         return windows;
+    }
+
+    private void as(String id, Runnable draw) {
+        as(ShapeKey.of(id), draw);
+    }
+
+    /// Gives a key to the shapes of both layers.
+    private void as(ShapeKey key, Runnable draw) {
+        try (var _ = below.as(key);
+                var _ = above().as(key)) {
+            draw.run();
+        }
     }
 
     /// The background of a broker's column.
@@ -105,6 +126,7 @@ public record Grid(
     private void column(NodeView node) {
         Box column = frame.column(node.id());
         below.add(
+                ShapeKey.ofNode(node.id(), model.scene().stateOf(node)),
                 model.scene()
                         .stateOf(node)
                         .plate(column, RADIUS, model.isSelected(new Subject.OfNode(node.id()))));

@@ -108,7 +108,7 @@ record GridMembers(StageScene scene, Highlight highlight, ClientSummary summary)
                             "read_committed"));
         }
         StaleBadge stale = StaleBadge.of(scene.snapshot(), client.name(), scene.nowMs());
-        if (stale != null && !stale.over()) {
+        if (stale != null && !stale.over() && !scene.episode().areClientsLearning()) {
             SignMeaning meaning = SignMeaning.of(Sign.METADATA, Colour.WARNING_TEXT, subject);
             all.add(
                     scene.note("stale-" + client.name(), Look.PILL, meaning, stale.text())

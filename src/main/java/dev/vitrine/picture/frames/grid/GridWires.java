@@ -22,6 +22,7 @@ import dev.vitrine.picture.shapes.Paint;
 import dev.vitrine.picture.shapes.Route;
 import dev.vitrine.picture.shapes.Route.Point;
 import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.ShapeKey;
 import dev.vitrine.picture.shapes.TakenPlaces;
 import dev.vitrine.picture.signs.Placer;
 
@@ -88,13 +89,22 @@ public final class GridWires implements Routes {
             boolean isWritten = false;
             for (Writer writer : writers) {
                 if (writer.topics.contains(topic.topic().name())) {
-                    toBus(drawing, writer, topic);
+                    try (var _ =
+                            drawing.as(
+                                    ShapeKey.of(
+                                            "to-bus-"
+                                                    + writer.name
+                                                    + " "
+                                                    + topic.topic().name()))) {
+                        toBus(drawing, writer, topic);
+                    }
                     isWritten |= !writer.isRefused;
                 }
             }
             if (isWritten) {
                 double x = frame.busX();
                 drawing.add(
+                        ShapeKey.of("bus-" + topic.topic().name()),
                         new Shape.Line(
                                 x,
                                 topic.rows().getFirst().laneIn(),
@@ -108,7 +118,9 @@ public final class GridWires implements Routes {
                 if (row.isLarge() && !row.isFolded()) {
                     lanesIn(drawing, placer, marks, row, in);
                 } else {
-                    guide(drawing, row, isWritten);
+                    try (var _ = drawing.as(ShapeKey.of("guide-" + row.partition().id()))) {
+                        guide(drawing, row, isWritten);
+                    }
                     in.stream()
                             .filter(wire -> wire.isCut() && frame.hasColumn(wire.node()))
                             .forEach(wire ->
@@ -130,7 +142,7 @@ public final class GridWires implements Routes {
         double y = joinY(writer, topic);
         Paint paint = writer.isRefused ? Paint.of(Colour.DANGER) : BUS;
         if (isAbove(writer)) {
-            path(drawing, fromCard(writer, topic), paint, Shape.Dash.SOLID);
+            drawing.add(path(fromCard(writer, topic), paint, Shape.Dash.SOLID));
         } else {
             drawing.add(
                     new Shape.Wire(
@@ -229,22 +241,25 @@ public final class GridWires implements Routes {
             Shape.Dash dash = isUp ? Shape.Dash.SOLID : Shape.Dash.DASHED;
             Box cells = frame.cells(row, wire.node());
             Point start = new Point(frame.busX(), turn.y());
+            ShapeKey key = ShapeKey.ofWire(wire.client(), true, wire.id(), wire.node());
             if (wire.isCut()) {
-                path(
-                        drawing,
-                        List.of(new Point(start.x(), row.laneIn()), start, turn),
-                        paint,
-                        dash);
+                drawing.add(
+                        key,
+                        path(
+                                List.of(new Point(start.x(), row.laneIn()), start, turn),
+                                paint,
+                                dash));
                 marks.cut(turn.x(), turn.y());
                 continue;
             }
-            path(drawing, List.of(start, turn), paint, dash);
+            drawing.add(key, path(List.of(start, turn), paint, dash));
             ReplicaView log = row.partition().log(wire.node());
             Box goal = log == null || log.logEndOffset() == 0 ? cells : last(row, wire.node(), 0);
             placer.addLast(() ->
                     new WireEnd(placer.taken(), turn, goal, cells)
                             .parts()
-                            .forEach(part -> path(drawing, part, paint, dash)));
+                            .forEach(
+                                    part -> drawing.add(key.part("end"), path(part, paint, dash))));
         }
     }
 
@@ -254,7 +269,10 @@ public final class GridWires implements Routes {
         Map<Integer, Double> ends = new TreeMap<>();
         for (GridFrame.GroupPlace place : frame.groups()) {
             GridGroup.Member owner = runningOwner(place, row);
-            if (owner == null) {
+            if (owner == null
+                    || model.scene()
+                            .episode()
+                            .awaitsReading(row.partition().id(), owner.client())) {
                 continue;
             }
             ClientView client = model.scene().snapshot().client(owner.client());
@@ -273,7 +291,7 @@ public final class GridWires implements Routes {
                 }
             }
         }
-        Paint paint = paint(row);
+        Paint paint = paint(row, model.scene().episode().isFollowed(row.partition().id(), false));
         ends.forEach((node, end) -> {
             Box cells = frame.cells(row, node);
             OffsetWindow window = windows.of(row, cells, node);
@@ -285,11 +303,13 @@ public final class GridWires implements Routes {
             }
             // It comes last, so that it takes no room from the marks right above it.
             placer.addLast(() -> {
-                path(drawing, List.of(turn, new Point(end, y)), paint, Shape.Dash.SOLID);
+                ShapeKey key = ShapeKey.ofWire("", false, row.partition().id(), node);
+                drawing.add(key, path(List.of(turn, new Point(end, y)), paint, Shape.Dash.SOLID));
                 // The wire of a group that reads older records than those in view comes from the
                 // edge.
                 if (offset >= window.from() && cells.y() > row.laneIn()) {
-                    towards(drawing, placer.taken(), turn, cells.bottom(), paint);
+                    drawing.add(
+                            key.part("end"), towards(placer.taken(), turn, cells.bottom(), paint));
                 }
             });
         });
@@ -327,13 +347,12 @@ public final class GridWires implements Routes {
 
     /// The part of a wire between its lane and the cells. It ends before the first words on its
     /// way.
-    private static void towards(
-            DrawingBuilder drawing, TakenPlaces taken, Point turn, double goal, Paint paint) {
+    private static Shape towards(TakenPlaces taken, Point turn, double goal, Paint paint) {
         double y = goal;
         for (Box text : taken.textsIn(Box.around(turn.x(), turn.y(), turn.x(), goal, 1))) {
             y = goal > turn.y() ? Math.min(y, text.y()) : Math.max(y, text.bottom());
         }
-        path(drawing, List.of(turn, new Point(turn.x(), y)), paint, Shape.Dash.SOLID);
+        return path(List.of(turn, new Point(turn.x(), y)), paint, Shape.Dash.SOLID);
     }
 
     /// The left edge of the last group that reads a row; 0 for none.
@@ -354,7 +373,14 @@ public final class GridWires implements Routes {
     }
 
     private Paint paint(GridRow row) {
-        return model.scene().details().ofWires(row.partition().id()) ? paint(row, SHARE) : BUS;
+        return paint(row, model.scene().episode().isFollowed(row.partition().id(), true));
+    }
+
+    /// @param isFollowed whether the phase of an episode is about this wire
+    private Paint paint(GridRow row, boolean isFollowed) {
+        return isFollowed || model.scene().details().ofWires(row.partition().id())
+                ? paint(row, SHARE)
+                : BUS;
     }
 
     private static double width(Paint paint) {
@@ -365,15 +391,13 @@ public final class GridWires implements Routes {
         return Paint.mix(Colour.hue(model.scene().hue(row.partition().id())), share, Colour.STAGE);
     }
 
-    private static void path(
-            DrawingBuilder drawing, List<Point> way, Paint paint, Shape.Dash dash) {
-        drawing.add(
-                new Shape.Path(
-                        way.stream().map(Point::x).toList(),
-                        way.stream().map(Point::y).toList(),
-                        width(paint),
-                        paint,
-                        dash));
+    private static Shape path(List<Point> way, Paint paint, Shape.Dash dash) {
+        return new Shape.Path(
+                way.stream().map(Point::x).toList(),
+                way.stream().map(Point::y).toList(),
+                width(paint),
+                paint,
+                dash);
     }
 
     /// The place of the last record of a broker's log, or of one of the next records, as far as the

@@ -19,6 +19,7 @@ import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.Paint;
 import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.ShapeKey;
 import dev.vitrine.picture.shapes.TextStyle;
 import dev.vitrine.picture.signs.Note;
 import dev.vitrine.picture.signs.Place;
@@ -76,7 +77,11 @@ final class GroupColumns {
     }
 
     void draw() {
-        frame.groups().forEach(this::group);
+        for (GridFrame.GroupPlace place : frame.groups()) {
+            try (var _ = drawing.as(ShapeKey.ofGroup(place.readers().name()))) {
+                group(place);
+            }
+        }
     }
 
     private void group(GridFrame.GroupPlace place) {
@@ -102,8 +107,28 @@ final class GroupColumns {
         }
         // A member has its details on its tallest card.
         runs.sort(Comparator.comparingDouble(run -> run.getFirst().top() - run.getLast().bottom()));
-        runs.forEach(run -> run(place, run));
+        for (List<GridRow> run : runs) {
+            Member owner = Objects.requireNonNull(assignment(group, run.getFirst())).owner();
+            String rows = run.getFirst().partition().id() + " " + run.size();
+            try (var _ =
+                    drawing.as(
+                            owner == null
+                                    ? new ShapeKey("unowned-" + group.name(), rows)
+                                    : keyOf(owner, rows))) {
+                run(place, run);
+            }
+        }
         spare(group, group.spare(), inner(place.foot()), on);
+    }
+
+    /// A member's first card is the same at the foot of its group and over its rows.
+    ///
+    /// @param place where the card is
+    private ShapeKey keyOf(Member member, String place) {
+        int before = cards.getOrDefault(member.element().id(), 0);
+        return ShapeKey.ofClient(
+                before == 0 ? member.name() : member.name() + " " + before,
+                place + " " + member.look());
     }
 
     private PartState stateOf(GridGroup group) {
@@ -226,7 +251,12 @@ final class GroupColumns {
                     Objects.requireNonNull(assignment(group, row)),
                     row.cells(inner),
                     row.top() == first.top() ? ofHead : List.of());
-            Box bar = row(group, row, inner, free, on);
+            Box bar;
+            try (var _ =
+                    drawing.as(
+                            ShapeKey.ofGroup(group.name()).part(row.partition().id().toString()))) {
+                bar = row(group, row, inner, free, on);
+            }
             if (bar != null && rows.size() > 1) {
                 headEnd = Math.min(headEnd, bar.y());
             }
@@ -469,7 +499,9 @@ final class GroupColumns {
         double pitch = Math.floor((foot.width() - moreWidth + 2) / shown);
         for (int i = 0; i < shown; i++) {
             Box box = new Box(foot.x() + i * pitch, foot.y() + 1, pitch - 2, foot.height() - 4);
-            spareCard(group, members.get(i), box, shown > 1, hasTwoLines);
+            try (var _ = drawing.as(keyOf(members.get(i), "foot"))) {
+                spareCard(group, members.get(i), box, shown > 1, hasTwoLines);
+            }
         }
         if (!rest.isEmpty()) {
             more(

@@ -58,7 +58,10 @@ record Piles(Grid grid) {
                 }
             }
         }
-        if (records > 0) {
+        if (records > 0
+                && (!scene.episode().leavesOut(id)
+                        || row.isFolded()
+                        || scene.refersTo(Sign.KEPT))) {
             draw(
                     row,
                     records,

@@ -62,8 +62,11 @@ public record Countdowns(StageScene scene) {
 
     /// A broker without a heartbeat has that countdown, also if it does not copy either.
     public Optional<Countdown> of(NodeView node) {
+        // An episode has a ring of its own for the wait.
         return node.broker() && !scene.snapshot().isWatched()
-                ? session(node).or(() -> lag(node))
+                ? session(node)
+                        .or(() -> lag(node))
+                        .filter(each -> each.isReferenced() || !scene.episode().isAbout(node.id()))
                 : Optional.empty();
     }
 

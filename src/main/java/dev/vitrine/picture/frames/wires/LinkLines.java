@@ -28,6 +28,7 @@ import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.Paint;
 import dev.vitrine.picture.shapes.Route;
 import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.ShapeKey;
 
 import org.jspecify.annotations.Nullable;
 
@@ -261,7 +262,12 @@ public final class LinkLines implements Routes {
                         isBroken ? Shape.Dash.DASHED : Shape.Dash.SOLID,
                         placed.lane().run(placed.y(), card.x()));
         wires.put(new Key(exchange.producer().name(), exchange.node(), true, null), wire);
-        placed.lane().drawWire(drawing, wire, placed.y(), card.x());
+        TopicPartition id = exchange.partitions().stream().findFirst().orElse(null);
+        try (var _ =
+                drawing.as(
+                        ShapeKey.ofWire(exchange.producer().name(), true, id, exchange.node()))) {
+            placed.lane().drawWire(drawing, wire, placed.y(), card.x());
+        }
     }
 
     List<ExchangeLanes.Placed> lanes() {
@@ -320,15 +326,26 @@ public final class LinkLines implements Routes {
                 continue;
             }
             if (!node.isUp()) {
-                if (isBroken(link, node)) {
-                    Key key = new Key(client.name(), link.node(), true, null);
+                if (isBroken(link, node) && !hasMovedOn(client)) {
+                    Key key = new Key(client.name(), link.node(), true, scene.opened());
                     Stroke stroke = new Stroke(WIDTH, BROKEN, Shape.Dash.DASHED);
-                    drawing.add(wire(key, box, box.centreY(), card, stroke));
+                    drawing.add(
+                            ShapeKey.ofWire(client.name(), true, key.id(), link.node()),
+                            wire(key, box, box.centreY(), card, stroke));
                 }
             } else if (client.isHere() && isUsed(client, link)) {
                 requestWires(client.name(), link, true, link.produced(), box, card);
             }
         }
+    }
+
+    /// Whether a client writes the only partition on the stage to a running broker.
+    private boolean hasMovedOn(ClientView client) {
+        TopicPartition opened = scene.opened();
+        return opened != null
+                && client.links().stream()
+                        .anyMatch(link ->
+                                scene.isUp(link.node()) && link.produced().contains(opened));
     }
 
     /// Whether a broker stopped a short time ago, while the client was using it.
@@ -453,7 +470,7 @@ public final class LinkLines implements Routes {
     private void put(Key key, Box box, double y, Box card, Stroke stroke) {
         Shape.Wire wire = wire(key, box, y, card, stroke);
         wires.put(key, wire);
-        drawing.add(wire);
+        drawing.add(ShapeKey.ofWire(key.client(), key.toBroker(), key.id(), key.node()), wire);
     }
 
     private Paint huePaint(TopicPartition id, double share) {

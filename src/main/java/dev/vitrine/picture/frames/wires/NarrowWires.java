@@ -16,6 +16,7 @@ import dev.vitrine.picture.shapes.Paint;
 import dev.vitrine.picture.shapes.Route;
 import dev.vitrine.picture.shapes.Route.Point;
 import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.ShapeKey;
 
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +46,7 @@ public record NarrowWires(
                             Colour.STAGE);
             if (!way.isEmpty()) {
                 drawing.add(
+                        ShapeKey.ofWire(use.client(), use.writes(), use.id(), use.node()),
                         new Shape.Path(
                                 way.stream().map(Point::x).toList(),
                                 way.stream().map(Point::y).toList(),

@@ -367,7 +367,7 @@ public record RecordDots(
             case COPY -> routes.ofCopies(transfer.source(), transfer.node(), transfer.id());
             case ANSWER, REFUSAL, UNCONFIRMED ->
                     routes.ofAnswers(transfer.client(), transfer.node(), transfer.id());
-            case COMMIT, JOIN -> routes.toCoordinator(transfer.client(), transfer.node());
+            case COMMIT -> routes.toCoordinator(transfer.client(), transfer.node());
             case SEND, READ -> null;
         };
     }
@@ -413,7 +413,6 @@ public record RecordDots(
         String records =
                 switch (transfer.kind()) {
                     case COMMIT -> say("A commit of the group %s", transfer.client());
-                    case JOIN -> say("A consumer joins the group %s", transfer.client());
                     default ->
                             say("%s %s to %s", transfer.id(), transfer.from(), transfer.to() - 1);
                 };

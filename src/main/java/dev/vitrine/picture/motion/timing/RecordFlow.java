@@ -69,15 +69,14 @@ public final class RecordFlow {
         ANSWER,
         /// A group's commit, to its coordinator. The transfer has the group's name as its client.
         COMMIT,
-        /// The same for a consumer that joins.
-        JOIN,
+
         /// An answer with an error: nothing is stored.
         REFUSAL,
         /// An answer with an error: the records may be stored.
         UNCONFIRMED;
 
         public boolean isOfGroup() {
-            return this == COMMIT || this == JOIN;
+            return this == COMMIT;
         }
 
         public boolean isAnswer() {
@@ -163,6 +162,7 @@ public final class RecordFlow {
     private Snapshot shown = Snapshot.EMPTY;
     private long shownAtMs;
     private double times = 1;
+    private double slowMotion = 1;
     private boolean showsGroupRequests;
 
     /// Whether the next new record is followed slowly, and the record that is.
@@ -237,7 +237,12 @@ public final class RecordFlow {
         onRight(other -> other.setSlowdown(times));
     }
 
-    /// @param areShown whether commits and joins travel
+    /// @param factor the same during the slow motion of an episode, on top of [#setSlowdown]
+    public void setSlowMotion(double factor) {
+        slowMotion = factor;
+    }
+
+    /// @param areShown whether commits travel
     public void showGroupRequests(boolean areShown) {
         showsGroupRequests = areShown;
     }
@@ -337,16 +342,14 @@ public final class RecordFlow {
         }
     }
 
-    /// One dot stands for all that a group has told its coordinator since the last snapshot.
+    /// One dot stands for all commits of a group since the last snapshot.
     private void takeRequests(GroupView group, long atMs, long readAtMs) {
         GroupView before = seen == null ? null : seen.group(group.name());
         if (before == null || group.lags().isEmpty()) {
             return;
         }
         TopicPartition any = group.lags().getFirst().id();
-        if (group.members().size() > before.members().size()) {
-            var _ = go(Kind.JOIN, any, -1, -1, group.name(), group.coordinator(), -1, atMs);
-        } else if (!commits(group).equals(commits(before))) {
+        if (!commits(group).equals(commits(before))) {
             var _ = go(Kind.COMMIT, any, -1, -1, group.name(), group.coordinator(), -1, readAtMs);
         }
     }
@@ -486,7 +489,7 @@ public final class RecordFlow {
         boolean slow =
                 id.equals(followed)
                         && (from < 0 || (from <= followedOffset && followedOffset < to));
-        return Math.round((slow ? SLOW_TRAVEL_MS : TRAVEL_MS) * times);
+        return Math.round((slow ? SLOW_TRAVEL_MS : TRAVEL_MS) * times * slowMotion);
     }
 
     /// @return when the records arrive

@@ -46,6 +46,17 @@ final class ElectionRule implements SignRule {
             }
             return;
         }
+        if (notes.scene().episode().isChoosingLeader(replica.id())
+                && partition.isr().contains(replica.node())
+                && !replica.isLeader()
+                && !notes.scene().episode().isAbout(replica.node())) {
+            notes.add(
+                    replica.note(
+                            "candidate",
+                            SignMeaning.ofWords(Colour.GOOD_TEXT, replica.subject()),
+                            Look.STRONG,
+                            say("in sync")));
+        }
         if (!replica.replication().awaited().isEmpty()
                 && !partition.elr().contains(replica.node())) {
             notes.add(

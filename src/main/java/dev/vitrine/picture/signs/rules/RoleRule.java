@@ -36,7 +36,7 @@ public record RoleRule(Replication replication) {
         if (partition.leader() == node.id()) {
             Colour hue =
                     node.isUp() ? Colour.hueText(scene().hue(partition.id())) : Colour.DEAD_TEXT;
-            return note(id, Look.STRONG, SignMeaning.of(Sign.LEADER, hue, replica), say("leader"));
+            return note(id, Look.BADGE, SignMeaning.of(Sign.LEADER, hue, replica), say("leader"));
         }
         // The only replica of a partition has nobody to follow.
         boolean isAlone = partition.isOffline() && partition.replicas().size() == 1;
@@ -128,6 +128,8 @@ public record RoleRule(Replication replication) {
         boolean isReferenced = scene().refersTo(meaning);
         boolean isShown =
                 isReferenced
+                        || (scene().episode().isInSyncAgain(partition.id())
+                                && scene().allows(Sign.ISR))
                         || scene().snapshot().isInDoubt()
                         || (inSync < all
                                 && scene().allows(Sign.ISR)

@@ -1,0 +1,263 @@
+package dev.vitrine.model.projection.episode;
+
+import dev.vitrine.engine.event.Event;
+import dev.vitrine.engine.event.Reason;
+import dev.vitrine.engine.event.TopicPartition;
+import dev.vitrine.model.projection.cause.ChangeKey;
+import dev.vitrine.model.projection.snapshot.ChangeEffect;
+import dev.vitrine.model.projection.snapshot.ClusterChange;
+import dev.vitrine.model.projection.snapshot.Copyable;
+import dev.vitrine.model.projection.snapshot.Episode;
+import dev.vitrine.model.projection.snapshot.Episode.Step;
+import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
+import dev.vitrine.model.projection.snapshot.Subject;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/// Decides to which failover, return or election an event of the brokers belongs.
+final class BrokerEpisodes implements Copyable {
+
+    /// One click can make several cuts. They are judged together after this time.
+    private static final long CUTS_MS = 50;
+
+    private final EpisodeLog log;
+    private final ClusterState cluster;
+    private final Failovers failovers;
+    private final Returns returns;
+    private final Elections elections;
+
+    /// The brokers that have ended, and those that are cut off.
+    private final Set<Integer> down = new TreeSet<>();
+
+    private final Set<Integer> cutOff = new TreeSet<>();
+
+    /// The newest fault, until the cuts are judged; otherwise null.
+    private Episode.@Nullable Mark fault;
+
+    /// For each node, the first event of the metadata record that it is applying.
+    private final Map<Integer, Episode.Mark> applying = new TreeMap<>();
+
+    /// The controller before the present event; -1 for none.
+    private int controller = -1;
+
+    /// The partitions of a watched cluster at the last poll.
+    private final Map<TopicPartition, Event.PartitionChanged> polled = new TreeMap<>();
+
+    BrokerEpisodes(EpisodeLog log, ClusterState cluster) {
+        this.log = log;
+        this.cluster = cluster;
+        failovers = new Failovers(log, cluster);
+        returns = new Returns(log, cluster);
+        elections = new Elections(log, cluster);
+    }
+
+    /// @param changes those that the event has added
+    void apply(Event event, List<ClusterChange> changes) {
+        if (fault != null && log.nowMs() - fault.atMs() >= CUTS_MS) {
+            judgeCuts(fault);
+            fault = null;
+        }
+        elections.timePassed();
+        switch (event) {
+            case Event.NodeStopping e -> fail(e.node(), Step.BROKER_STOPS, log.now());
+            case Event.NodeEnded e -> {
+                down.add(e.node());
+                applying.remove(e.node());
+                fail(
+                        e.node(),
+                        e.ending() == Event.Ending.STOPPED ? Step.BROKER_STOPS : Step.BROKER_DIES,
+                        log.now());
+            }
+            case Event.NodePaused e when e.paused() ->
+                    fail(e.node(), Step.BROKER_PAUSES, log.now());
+            case Event.NodePaused e -> recover(e.node(), log.now());
+            case Event.NodeStarted e when down.remove(e.node()) && e.broker() ->
+                    returns.begin(e.node(), log.now());
+            case Event.FaultInjected _ -> fault = log.now();
+            case Event.PartitionChanged _, Event.BrokerFencingChanged _ ->
+                    applying.putIfAbsent(event.node(), log.now());
+            case Event.MetadataApplied e -> log.setStart(applying.remove(e.node()));
+            case Event.ControllerActivated e -> failovers.controllerActivated(e.node());
+            case Event.RequestReceived e -> elections.requested(e);
+            case Event.ClientBelieved e -> elections.believed(e);
+            case Event.RecordsAppended e ->
+                    returns.changeLog(Step.COPYING, e.node(), e.topic(), e.partition());
+            case Event.LogTruncated e when e.toOffset() < e.oldEndOffset() ->
+                    returns.changeLog(Step.TRUNCATION, e.node(), e.topic(), e.partition());
+            default -> {}
+        }
+        changes.forEach(this::take);
+        failovers.timePassed();
+        controller = cluster.controller();
+    }
+
+    private void fail(int node, Step step, Episode.Mark at) {
+        if (cluster.isBroker(node)) {
+            if (returns.of(node) != null && !failovers.isUndecided(node)) {
+                failovers.end(node);
+            }
+            returns.end(node);
+            failovers.fail(node, step, at, controller);
+        }
+    }
+
+    /// A broker that the controller has not fenced goes on as if nothing had happened.
+    private void recover(int node, Episode.Mark at) {
+        if (failovers.isOpen(node) && cluster.works(node) && !cutOff.contains(node)) {
+            if (cluster.isFenced(node)) {
+                returns.begin(node, at);
+            }
+            failovers.end(node);
+        }
+    }
+
+    private void judgeCuts(Episode.Mark at) {
+        for (NodeView node : cluster.nodes().view()) {
+            if (!cluster.isCutOff(node.id())) {
+                if (cutOff.remove(node.id())) {
+                    recover(node.id(), at);
+                }
+            } else if (cutOff.add(node.id()) && cluster.works(node.id())) {
+                fail(node.id(), Step.BROKER_IS_CUT_OFF, at);
+            }
+        }
+    }
+
+    private void take(ClusterChange change) {
+        if (change.effect() instanceof ChangeEffect.PartitionMoved moved) {
+            returns.changed(change, moved.before(), moved.now());
+            EpisodeDraft episode = episodeOf(moved);
+            if (episode != null) {
+                elections.changed(episode, change, moved);
+            }
+        } else if (change.effect() instanceof ChangeEffect.BrokerFenced(int broker, Reason _)
+                && !isBack(broker)) {
+            EpisodeDraft episode = failovers.decide(broker);
+            elections.decide(episode);
+            elections.settle(episode);
+        } else if (change.about() instanceof Subject.OfNode(int node)
+                && cluster.causes().newest(new ChangeKey.BrokerUnfenced(node)) == change.seq()) {
+            unfenced(node);
+        } else if (change.about() instanceof Subject.OfTopic(String topic)
+                && cluster.causes().newest(new ChangeKey.TopicDeleted(topic)) == change.seq()) {
+            topicDeleted(topic);
+        }
+    }
+
+    /// Whether a broker has returned, and its failover has had its decision.
+    private boolean isBack(int broker) {
+        return returns.of(broker) != null
+                && failovers.isOpen(broker)
+                && !failovers.isUndecided(broker);
+    }
+
+    /// For a broker whose heartbeats were only held or late, this is the first sign of its return.
+    private void unfenced(int broker) {
+        if (failovers.isOpen(broker) && cluster.works(broker) && !cutOff.contains(broker)) {
+            if (returns.of(broker) == null) {
+                returns.begin(broker, log.now());
+            }
+            failovers.end(broker);
+        }
+    }
+
+    private void topicDeleted(String topic) {
+        returns.topicDeleted(topic);
+        elections.topicDeleted(topic);
+        polled.keySet().removeIf(id -> id.topic().equals(topic));
+    }
+
+    /// The controller's reason names the broker. Null for a change of the in-sync replicas that no
+    /// failure has caused.
+    private @Nullable EpisodeDraft episodeOf(ChangeEffect.PartitionMoved moved) {
+        Reason cause =
+                switch (moved.why()) {
+                    case Reason.LeaderElectedUncleanly(Reason of, boolean _) -> of;
+                    case Reason.EligibleLeaderElected(Reason of) -> of;
+                    default -> moved.why();
+                };
+        boolean hasOtherLeader = moved.before().leader() != moved.now().leader();
+        if (!hasOtherLeader && moved.before().isr().equals(moved.now().isr())) {
+            return null;
+        }
+        return switch (cause) {
+            case Reason.BrokerFenced(int broker) -> failed(broker);
+            case Reason.BrokerStopping(int broker) -> failed(broker);
+            case Reason.BrokerRemoved(int broker) -> failed(broker);
+            case Reason.BrokerRestarted(int broker, boolean _) when failovers.isOpen(broker) ->
+                    failovers.decide(broker);
+            case Reason.BrokerUnfenced(int broker)
+                    when hasOtherLeader && returns.of(broker) != null ->
+                    returns.of(broker);
+            default ->
+                    hasOtherLeader
+                            ? elections.episodeFor(
+                                    new TopicPartition(
+                                            moved.now().topic(), moved.now().partition()))
+                            : null;
+        };
+    }
+
+    private EpisodeDraft failed(int broker) {
+        if (!failovers.isOpen(broker)) {
+            returns.end(broker);
+        }
+        return failovers.decide(broker);
+    }
+
+    /// For a watched cluster, in place of [#apply]. The differences between two polls have no
+    /// reasons. So a new leader belongs to the failover of the old one, if that does not answer.
+    ///
+    /// @param changes those that the event has added; none after a gap between the polls
+    void observed(Event event, List<ClusterChange> changes) {
+        if (event instanceof Event.PartitionChanged now) {
+            Event.PartitionChanged before =
+                    polled.put(new TopicPartition(now.topic(), now.partition()), now);
+            if (before != null && !changes.isEmpty()) {
+                observed(changes.getLast(), before, now);
+            }
+        } else if (event instanceof Event.TopicDeleted deleted) {
+            topicDeleted(deleted.topic());
+        }
+        for (ClusterChange change : changes) {
+            if (change.kind() == ClusterChange.Kind.NODE
+                    && change.about() instanceof Subject.OfNode(int node)) {
+                if (cluster.works(node)) {
+                    returns.begin(node, log.now());
+                    failovers.end(node);
+                } else {
+                    fail(node, Step.BROKER_IS_SILENT, log.now());
+                }
+            }
+        }
+    }
+
+    private void observed(
+            ClusterChange change, Event.PartitionChanged before, Event.PartitionChanged now) {
+        returns.changed(change, before, now);
+        int gone =
+                before.isr().stream()
+                        .filter(node -> !now.isr().contains(node) && failovers.isOpen(node))
+                        .findFirst()
+                        .orElse(-1);
+        ChangeEffect.PartitionMoved moved =
+                new ChangeEffect.PartitionMoved(before, now, Reason.NONE);
+        if (before.leader() != now.leader()) {
+            elections.changed(
+                    failovers.isOpen(before.leader())
+                            ? failovers.decide(before.leader())
+                            : elections.episodeFor(
+                                    new TopicPartition(now.topic(), now.partition())),
+                    change,
+                    moved);
+        } else if (gone >= 0) {
+            elections.changed(failovers.decide(gone), change, moved);
+        }
+    }
+}

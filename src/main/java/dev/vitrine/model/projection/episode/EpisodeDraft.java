@@ -1,0 +1,198 @@
+package dev.vitrine.model.projection.episode;
+
+import dev.vitrine.engine.event.Reason;
+import dev.vitrine.engine.event.TopicPartition;
+import dev.vitrine.model.projection.snapshot.ClusterChange;
+import dev.vitrine.model.projection.snapshot.Copyable;
+import dev.vitrine.model.projection.snapshot.Episode;
+import dev.vitrine.model.projection.snapshot.Episode.Move;
+import dev.vitrine.model.projection.snapshot.Episode.Phase;
+import dev.vitrine.model.projection.snapshot.Episode.Step;
+import dev.vitrine.model.projection.snapshot.SnapshotLimits;
+import dev.vitrine.model.projection.snapshot.Subject;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// An [Episode] that can still get phases.
+final class EpisodeDraft implements Copyable {
+
+    /// An awaited step is late after this time, in addition to a time limit that it waits for.
+    private static final long PATIENCE_MS = 6_000;
+
+    private final EpisodeLog log;
+    private final long id;
+    private final Episode.Kind kind;
+    private final List<Subject> subjects = new ArrayList<>();
+    private final List<PhaseDraft> phases = new ArrayList<>();
+    private final List<Long> changes = new ArrayList<>();
+    private @Nullable Step awaited;
+    private long dueMs;
+
+    /// A [Phase] that can still get actors and moves.
+    final class PhaseDraft implements Copyable {
+
+        private final Step step;
+        private final Episode.Mark first;
+        private final int authority;
+        private final Set<Subject> actors = new LinkedHashSet<>();
+        private final Map<List<Subject>, Move> moves = new LinkedHashMap<>();
+        private Episode.Mark last;
+        private Reason why = Reason.NONE;
+
+        private PhaseDraft(Step step, Episode.Mark first, int authority) {
+            this.step = step;
+            this.first = first;
+            this.last = first;
+            this.authority = authority;
+        }
+
+        PhaseDraft by(Subject actor) {
+            actors.add(actor);
+            return this;
+        }
+
+        PhaseDraft because(Reason reason) {
+            why = reason;
+            return this;
+        }
+
+        void move(TopicPartition id, @Nullable Subject from, @Nullable Subject to) {
+            move(new Move(subjectOf(id), from, to, false), subjects.getFirst());
+        }
+
+        /// A thing that moves twice in one phase keeps its first origin.
+        ///
+        /// @param scope keeps the moves of one partition in different groups apart
+        void move(Move move, Subject scope) {
+            moves.merge(
+                    List.of(move.thing(), scope),
+                    move,
+                    (old, now) -> new Move(old.thing(), old.from(), now.to(), now.isUnclean()));
+        }
+
+        private Phase phase() {
+            return new Phase(
+                    step,
+                    first,
+                    last,
+                    authority,
+                    List.copyOf(actors),
+                    List.copyOf(moves.values()),
+                    why);
+        }
+    }
+
+    EpisodeDraft(EpisodeLog log, long id, Episode.Kind kind, Subject subject) {
+        this.log = log;
+        this.id = id;
+        this.kind = kind;
+        subjects.add(subject);
+    }
+
+    static Subject subjectOf(TopicPartition id) {
+        return new Subject.OfPartition(id.topic(), id.partition());
+    }
+
+    void addSubject(Subject subject) {
+        subjects.add(subject);
+        log.changed(id, this);
+    }
+
+    /// The present event continues the newest phase with this step, or else begins one. Change the
+    /// result before the next event.
+    PhaseDraft reach(Step step, int authority) {
+        for (PhaseDraft each : phases.reversed()) {
+            if (each.step == step) {
+                if (isAt(step)) {
+                    each.last = log.now();
+                }
+                log.changed(id, this);
+                return each;
+            }
+        }
+        return add(step, log.start(), authority);
+    }
+
+    /// Begins a phase, also if its step has occurred before. Beyond [Episode#PHASES_MAX] the phase
+    /// is not kept.
+    PhaseDraft add(Step step, Episode.Mark at, int authority) {
+        // A late report must not put a phase before the one that it follows.
+        boolean isInOrder = phases.isEmpty() || at.events() > phases.getLast().last.events();
+        PhaseDraft phase = new PhaseDraft(step, isInOrder ? at : log.now(), authority);
+        if (!isFull()) {
+            phases.add(phase);
+        }
+        log.changed(id, this);
+        return phase;
+    }
+
+    boolean isFull() {
+        return phases.size() >= Episode.PHASES_MAX;
+    }
+
+    /// Whether the newest phase has this step.
+    boolean isAt(Step step) {
+        return !phases.isEmpty() && phases.getLast().step == step;
+    }
+
+    boolean has(Step step) {
+        return phases.stream().anyMatch(each -> each.step == step);
+    }
+
+    /// When the newest phase had its last event.
+    long lastMs() {
+        return phases.isEmpty() ? log.nowMs() : phases.getLast().last.atMs();
+    }
+
+    void addChange(ClusterChange change) {
+        if (changes.size() < SnapshotLimits.CHANGES_MAX) {
+            changes.add(change.seq());
+            log.changed(id, this);
+        }
+    }
+
+    /// @param limitMs the time limit that has to run out before the step can come
+    void await(Step step, long limitMs) {
+        setAwaited(step, log.nowMs() + limitMs + PATIENCE_MS);
+    }
+
+    /// The step cannot come until somebody repairs the cluster.
+    void stickAt(Step step) {
+        setAwaited(step, log.nowMs());
+    }
+
+    void awaitNothing() {
+        setAwaited(null, 0);
+    }
+
+    private void setAwaited(@Nullable Step step, long atMs) {
+        if (step != awaited || atMs != dueMs) {
+            awaited = step;
+            dueMs = atMs;
+            log.changed(id, this);
+        }
+    }
+
+    /// Empty before the first phase.
+    Optional<Episode> episode() {
+        return phases.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new Episode(
+                                id,
+                                kind,
+                                List.copyOf(subjects),
+                                phases.stream().map(PhaseDraft::phase).toList(),
+                                List.copyOf(changes),
+                                awaited,
+                                dueMs));
+    }
+}

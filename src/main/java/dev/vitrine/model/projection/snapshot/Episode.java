@@ -1,0 +1,148 @@
+package dev.vitrine.model.projection.snapshot;
+
+import dev.vitrine.engine.event.Reason;
+import dev.vitrine.engine.event.TopicPartition;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// A change that takes several steps: a failover, a broker's return, an election or a rebalance.
+/// One cause gives one episode, however many partitions or groups it has.
+///
+/// @param id counts the episodes of a run
+/// @param subjects the broker that fails or returns, the groups that rebalance, or the cluster
+/// @param phases those that have begun, in the order of their first events; at least one
+/// @param changes the numbers of its [ClusterChange]s of leaders, in-sync replicas and groups
+/// @param awaited the step that has to come before the episode is over; null for none
+/// @param dueMs the episode is stuck if the awaited step has not come by then
+public record Episode(
+        long id,
+        Kind kind,
+        List<Subject> subjects,
+        List<Phase> phases,
+        List<Long> changes,
+        @Nullable Step awaited,
+        long dueMs) {
+
+    /// The newest episodes that a snapshot has.
+    public static final int EPISODES_MAX = 100;
+
+    /// The phases of one episode. A group that goes on rebalancing begins another episode.
+    public static final int PHASES_MAX = 8;
+
+    public enum Kind {
+        FAILOVER,
+        RETURN,
+        /// Leaders change although no broker fails or returns.
+        ELECTION,
+        REBALANCE
+    }
+
+    public enum Step {
+        BROKER_DIES,
+        BROKER_STOPS,
+        BROKER_PAUSES,
+        BROKER_IS_CUT_OFF,
+        /// A watched broker does not answer.
+        BROKER_IS_SILENT,
+        NEW_CONTROLLER,
+        NO_HEARTBEAT,
+        /// The controller changes leaders and in-sync replicas.
+        DECISION,
+        CLIENTS_FOLLOW,
+        BROKER_RETURNS,
+        TRUNCATION,
+        COPYING,
+        IN_SYNC,
+        MEMBER_JOINS,
+        MEMBER_REJOINS,
+        TOPIC_CHANGES,
+        MEMBER_LEAVES,
+        /// A member has ended without leaving its group.
+        MEMBER_IS_MISSED,
+        MEMBER_IS_REMOVED,
+        REVOCATION,
+        ASSIGNMENT,
+        READING
+    }
+
+    /// An event of the run.
+    ///
+    /// @param events the number of events up to this one, as in [Snapshot.Counters#events]
+    public record Mark(long events, long atMs) {}
+
+    /// The leader or the owner of a partition, or the coordinator of a group, before and after a
+    /// phase.
+    ///
+    /// @param from a node or a client; null for nobody, like `to`. When reading resumes it is the
+    ///   group, if that has committed an offset
+    /// @param isUnclean whether the new leader was neither in sync nor eligible
+    public record Move(
+            Subject thing, @Nullable Subject from, @Nullable Subject to, boolean isUnclean) {
+
+        /// Null for a group.
+        public @Nullable TopicPartition partition() {
+            return thing instanceof Subject.OfPartition(String topic, int number)
+                    ? new TopicPartition(topic, number)
+                    : null;
+        }
+    }
+
+    /// One step of an episode.
+    ///
+    /// @param last its newest event before the next phase began
+    /// @param authority the node that is the controller; in a rebalance, the coordinator. It is -1
+    ///   if that is not known
+    /// @param actors the nodes or clients that take the step
+    /// @param moves one for each thing that the step is about; none for Kafka's own topics
+    /// @param why the time limit of a wait, or the reason of a decision or a removal
+    public record Phase(
+            Step step,
+            Mark first,
+            Mark last,
+            int authority,
+            List<Subject> actors,
+            List<Move> moves,
+            Reason why) {
+
+        public List<Move> movesOfPartitions() {
+            return moves.stream()
+                    .filter(each -> each.thing() instanceof Subject.OfPartition)
+                    .toList();
+        }
+    }
+
+    public long beganAtMs() {
+        return phases.getFirst().first().atMs();
+    }
+
+    public boolean isStuck(long nowMs) {
+        return awaited != null && nowMs >= dueMs;
+    }
+
+    /// The broker that fails or returns; -1 in other episodes.
+    public int broker() {
+        return subjects.getFirst() instanceof Subject.OfNode(int node) ? node : -1;
+    }
+
+    /// The first group that rebalances; empty in other episodes.
+    public String group() {
+        return subjects.getFirst() instanceof Subject.OfGroup(String name) ? name : "";
+    }
+
+    /// The partitions that take part in any of its phases.
+    public Set<TopicPartition> partitions() {
+        return phases.stream()
+                .flatMap(phase -> phase.moves().stream())
+                .flatMap(move -> Stream.ofNullable(move.partition()))
+                .collect(Collectors.toSet());
+    }
+
+    public boolean has(Step step) {
+        return phases.stream().anyMatch(each -> each.step() == step);
+    }
+}

@@ -1,0 +1,73 @@
+package dev.vitrine.picture.motion.episode;
+
+import dev.vitrine.model.projection.snapshot.Episode;
+import dev.vitrine.model.projection.snapshot.Episode.Phase;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+/// A phase that is to be played.
+record Cue(Episode episode, int index) {
+
+    /// The next phase of the played episode comes before another episode that begins up to this
+    /// much earlier.
+    private static final long SAME_TIME_MS = 3_000;
+
+    /// If an episode has waited for longer than this, only the newest one is played.
+    private static final long BACKLOG_MS_MAX = 6_000;
+
+    Phase phase() {
+        return episode.phases().get(index);
+    }
+
+    long atMs() {
+        return phase().first().atMs();
+    }
+
+    long events() {
+        return phase().first().events();
+    }
+
+    /// The phase to play next.
+    ///
+    /// @param current null between two episodes
+    /// @param passed the number of events that the picture has shown already
+    static Optional<Cue> next(
+            @Nullable Cue current,
+            LatePicture.Moment newest,
+            long passed,
+            Predicate<Episode> isPlayed) {
+        List<Cue> others = new ArrayList<>();
+        for (Episode each : newest.snapshot().diagnostics().episodes()) {
+            if (each.phases().getLast().first().events() > passed
+                    && (current == null || each.id() != current.episode.id())
+                    && isPlayed.test(each)) {
+                IntStream.range(0, each.phases().size())
+                        .mapToObj(index -> new Cue(each, index))
+                        .filter(cue -> cue.events() > passed)
+                        .findFirst()
+                        .ifPresent(others::add);
+            }
+        }
+        others.sort(Comparator.comparingLong(Cue::events));
+        if (current != null && current.index + 1 < current.episode.phases().size()) {
+            Cue own = new Cue(current.episode, current.index + 1);
+            if (others.isEmpty() || own.atMs() - others.getFirst().atMs() <= SAME_TIME_MS) {
+                return Optional.of(own);
+            }
+        }
+        if (others.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                newest.nowMs() - others.getFirst().atMs() > BACKLOG_MS_MAX
+                        ? others.getLast()
+                        : others.getFirst());
+    }
+}

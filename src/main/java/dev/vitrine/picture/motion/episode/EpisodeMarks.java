@@ -1,0 +1,41 @@
+package dev.vitrine.picture.motion.episode;
+
+import dev.vitrine.model.projection.snapshot.Episode;
+import dev.vitrine.picture.scene.ShownPhase;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.DrawingInput;
+
+/// Draws who acts in a phase, and its messages. They lie above the stage, and move in each frame.
+public final class EpisodeMarks {
+
+    /// With reduced motion, a message stands halfway until it has arrived.
+    private static final double HALFWAY = 0.5;
+
+    private EpisodeMarks() {}
+
+    /// A watched cluster shows no messages, because Vitrine has not seen them.
+    ///
+    /// @param stage the cards at rest
+    public static void draw(
+            DrawingBuilder drawing,
+            Drawing stage,
+            Stations stations,
+            ShownPhase shown,
+            DrawingInput input) {
+        if (stations.cards().isEmpty() || input.snapshot().isWatched()) {
+            return;
+        }
+        double sent =
+                shown.hasArrived()
+                        ? 1
+                        : input.isStill() ? HALFWAY : (1 - Math.cos(Math.PI * shown.sent())) / 2;
+        MarkShapes shapes = new MarkShapes(drawing, new Box(0, 0, stage.width(), stage.height()));
+        if (shown.episode().kind() == Episode.Kind.REBALANCE) {
+            new CoordinatorMessages(shapes, stations, stage.elements(), shown, sent, input).draw();
+        } else {
+            new ControllerMarks(shapes, stations, shown, sent, input).draw();
+        }
+    }
+}

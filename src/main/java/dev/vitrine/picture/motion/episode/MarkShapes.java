@@ -1,0 +1,165 @@
+package dev.vitrine.picture.motion.episode;
+
+import static dev.vitrine.support.text.Texts.say;
+
+import dev.vitrine.model.projection.snapshot.Timeouts.Timeout;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.Colour;
+import dev.vitrine.picture.shapes.DrawingBuilder;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.Paint;
+import dev.vitrine.picture.shapes.Route.Point;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.TextStyle;
+
+import java.util.List;
+import java.util.stream.IntStream;
+
+/// The shapes of which the marks of an episode consist.
+///
+/// @param stage no mark leaves it
+record MarkShapes(DrawingBuilder drawing, Box stage) {
+
+    private static final double PILL_HEIGHT = 22;
+    private static final double PILL_PADDING = 10;
+    private static final double LINE = 2;
+    private static final double ARROW = 6;
+    private static final double HEART = 9;
+    private static final double RING = 11;
+    private static final int RING_PIECES = 24;
+    private static final Paint CARD = Paint.of(Colour.CARD);
+
+    /// A filled pill for somebody who acts, or a framed one for a message.
+    Box pill(String id, Point at, String text, Colour colour, boolean isFilled) {
+        Box box = pillAt(at, text);
+        Paint fill = Paint.of(isFilled ? colour : Colour.CARD);
+        drawing.add(
+                new Shape.Plate(
+                        box,
+                        isFilled ? PILL_HEIGHT / 2 : LINE * 2,
+                        fill,
+                        Paint.of(colour),
+                        LINE,
+                        Shape.Dash.SOLID));
+        drawing.labelCentred(
+                box.centreX(),
+                box.centreY(),
+                text,
+                TextStyle.NAME,
+                Paint.of(isFilled ? Colour.CARD : colour),
+                fill);
+        element(id, text, box);
+        return box;
+    }
+
+    Box pillAt(Point at, String text) {
+        double width = Math.ceil(drawing.width(text, TextStyle.NAME)) + 2 * PILL_PADDING;
+        return new Box(
+                Math.rint(Math.max(0, Math.min(at.x() - width / 2, stage.right() - width))),
+                Math.rint(Math.min(at.y() - PILL_HEIGHT / 2, stage.bottom() - PILL_HEIGHT)),
+                width,
+                PILL_HEIGHT);
+    }
+
+    private void element(String id, String text, Box box) {
+        drawing.add(new DrawnElement("episode-" + id, DrawnElement.Role.SIGN, text, "", "", box));
+    }
+
+    void line(List<Point> way, Colour colour, Shape.Dash dash) {
+        drawing.add(
+                new Shape.Path(
+                        way.stream().map(Point::x).toList(),
+                        way.stream().map(Point::y).toList(),
+                        LINE,
+                        Paint.of(colour),
+                        dash));
+    }
+
+    /// A line with an arrowhead at its end.
+    void arrow(List<Point> way, Colour colour) {
+        List<Point> points =
+                IntStream.range(0, way.size())
+                        .filter(i -> i == 0 || !way.get(i).equals(way.get(i - 1)))
+                        .mapToObj(way::get)
+                        .toList();
+        if (points.size() < 2) {
+            return;
+        }
+        line(points, colour, Shape.Dash.SOLID);
+        Point tip = points.getLast();
+        Point before = points.get(points.size() - 2);
+        double length = Math.hypot(tip.x() - before.x(), tip.y() - before.y());
+        double dx = (tip.x() - before.x()) / length * ARROW;
+        double dy = (tip.y() - before.y()) / length * ARROW;
+        line(
+                List.of(
+                        new Point(tip.x() - dx - dy, tip.y() - dy + dx),
+                        tip,
+                        new Point(tip.x() - dx + dy, tip.y() - dy - dx)),
+                colour,
+                Shape.Dash.SOLID);
+    }
+
+    void heartbeat(String id, Point at, Colour colour) {
+        Box box = Box.around(at.x(), at.y(), at.x(), at.y(), HEART);
+        drawing.add(new Shape.Icon(Shape.Glyph.HEART, box, Paint.of(colour)));
+        element("heartbeat-" + id, say("heartbeat"), box);
+    }
+
+    /// A ring around the heartbeat that is missing. It runs down with the time that is left.
+    ///
+    /// @param text stands at its left
+    void missingHeartbeat(Point at, String text, Timeout timeout, long nowMs) {
+        caption(new Point(at.x() - RING - pillAt(at, text).width() / 2, at.y()), text);
+        long leftMs = timeout.leftMs(nowMs);
+        double left = (double) leftMs / Math.max(1, timeout.limitMs());
+        drawing.add(
+                new Shape.Ring(
+                        at.x(),
+                        at.y(),
+                        RING,
+                        LINE,
+                        Paint.mix(Colour.DANGER, 0.2, Colour.STAGE),
+                        Paint.of(Colour.CARD)));
+        List<Double> angles =
+                IntStream.rangeClosed(0, RING_PIECES)
+                        .mapToObj(i -> -2 * Math.PI * left * i / RING_PIECES)
+                        .toList();
+        drawing.add(
+                new Shape.Path(
+                        angles.stream().map(angle -> at.x() + RING * Math.sin(angle)).toList(),
+                        angles.stream().map(angle -> at.y() - RING * Math.cos(angle)).toList(),
+                        LINE + 1,
+                        Paint.of(Colour.DANGER),
+                        Shape.Dash.SOLID));
+        Box ring = Box.around(at.x(), at.y(), at.x(), at.y(), RING);
+        drawing.add(
+                new Shape.Icon(
+                        Shape.Glyph.HEART, ring, Paint.mix(Colour.DANGER, 0.35, Colour.CARD)));
+        element("ring", text, ring);
+    }
+
+    private void caption(Point at, String text) {
+        Box box = pillAt(at, text).inset(LINE + 1);
+        drawing.add(new Shape.Plate(box, LINE * 2, CARD, null, 0, Shape.Dash.SOLID));
+        drawing.labelCentred(
+                box.centreX(),
+                box.centreY(),
+                text,
+                TextStyle.STRONG,
+                Paint.of(Colour.DANGER_TEXT),
+                CARD);
+    }
+
+    /// A frame around a card whose thing takes the step.
+    void frame(Box card, Colour colour) {
+        drawing.add(
+                new Shape.Plate(
+                        card.inset(-1),
+                        RING - LINE,
+                        null,
+                        Paint.of(colour),
+                        LINE + 1,
+                        Shape.Dash.SOLID));
+    }
+}

@@ -1,0 +1,121 @@
+package dev.vitrine.picture.scene;
+
+import dev.vitrine.engine.event.TopicPartition;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.model.projection.finding.Finding;
+import dev.vitrine.model.projection.snapshot.Episode;
+import dev.vitrine.model.projection.snapshot.Episode.Step;
+import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.picture.shapes.Colour;
+import dev.vitrine.picture.shapes.SignMeaning;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.EnumSet;
+import java.util.Set;
+
+/// Decides how the stage differs while it shows a phase: things that take part get details, and the
+/// others get no new ones.
+public final class EpisodeFocus {
+
+    /// The colours of notes about a trouble.
+    private static final Set<Colour> OF_TROUBLE =
+            EnumSet.of(Colour.WARNING_TEXT, Colour.DANGER_TEXT, Colour.DEAD_TEXT);
+
+    private final @Nullable ShownPhase shown;
+    private final Set<TopicPartition> partitions;
+
+    /// @param shown null between two episodes
+    EpisodeFocus(@Nullable ShownPhase shown) {
+        this.shown = shown;
+        partitions = shown == null ? Set.of() : shown.episode().partitions();
+    }
+
+    public boolean isShown() {
+        return shown != null;
+    }
+
+    /// Whether a trouble began with the episode. It is only a wait then.
+    boolean explains(Finding trouble) {
+        return shown != null
+                && (trouble.sinceMs() == 0
+                        || trouble.sinceMs() >= shown.episode().beganAtMs()
+                        || trouble.causedAtMs() >= shown.episode().beganAtMs());
+    }
+
+    /// Whether a broker is the one that fails or returns.
+    public boolean isAbout(int broker) {
+        return shown != null && shown.episode().broker() == broker;
+    }
+
+    /// Whether a row takes no part in the episode.
+    public boolean leavesOut(TopicPartition id) {
+        return shown != null && !partitions.contains(id);
+    }
+
+    /// Whether a note reports a trouble of a row that takes no part.
+    public boolean hides(SignMeaning note) {
+        return shown != null
+                && OF_TROUBLE.contains(note.colour())
+                && note.sign() != Sign.LEADER
+                && note.about().stream()
+                        .flatMap(ReferencedRows::partitionOf)
+                        .findFirst()
+                        .filter(this::leavesOut)
+                        .isPresent();
+    }
+
+    /// Whether the controller is about to choose the leader of a partition, or has just done so.
+    public boolean isChoosingLeader(TopicPartition id) {
+        return shown != null
+                && shown.episode().kind() == Episode.Kind.FAILOVER
+                && partitions.contains(id)
+                && (shown.step() == Step.NO_HEARTBEAT || shown.step() == Step.DECISION);
+    }
+
+    /// Whether the clients of a partition may not know its new leader yet.
+    boolean awaitsClients(TopicPartition id) {
+        return shown != null
+                && shown.episode().kind() != Episode.Kind.REBALANCE
+                && partitions.contains(id);
+    }
+
+    /// Whether clients are turning to a partition in this phase.
+    ///
+    /// @param writes whether the wire is that of the producers
+    public boolean isFollowed(TopicPartition id, boolean writes) {
+        return shown != null
+                && (shown.step() == Step.CLIENTS_FOLLOW
+                        || (shown.step() == Step.READING && !writes))
+                && partitions.contains(id);
+    }
+
+    /// Whether a member has just got a partition, and has not fetched it yet.
+    public boolean awaitsReading(TopicPartition id, String client) {
+        return shown != null
+                && shown.step() == Step.ASSIGNMENT
+                && shown.episode().has(Step.READING)
+                && shown.phase().moves().stream()
+                        .anyMatch(each ->
+                                id.equals(each.partition())
+                                        && new Subject.OfClient(client).equals(each.to()));
+    }
+
+    /// Whether a follower is copying what it has missed.
+    boolean isCopied(TopicPartition id) {
+        return shown != null && shown.step() == Step.COPYING && partitions.contains(id);
+    }
+
+    /// Whether clients are learning their partitions or leaders in this phase. They report that a
+    /// moment later.
+    public boolean areClientsLearning() {
+        return shown != null
+                && (shown.episode().kind() == Episode.Kind.REBALANCE
+                        || shown.step() == Step.CLIENTS_FOLLOW);
+    }
+
+    /// Whether the phase says that all replicas of a partition are in sync again.
+    public boolean isInSyncAgain(TopicPartition id) {
+        return shown != null && shown.step() == Step.IN_SYNC && partitions.contains(id);
+    }
+}

@@ -1,0 +1,43 @@
+package dev.vitrine.picture.scene;
+
+import dev.vitrine.model.projection.snapshot.Episode;
+import dev.vitrine.model.projection.snapshot.Episode.Phase;
+import dev.vitrine.model.projection.snapshot.Episode.Step;
+
+import org.jspecify.annotations.Nullable;
+
+/// The phase of an episode that the window shows.
+///
+/// @param index of the phase in the episode
+/// @param isSlow whether it is played in slow motion
+/// @param sent how far the phase's message has travelled, 0 to 1. The stage shows the result of the
+///   phase from 1 on
+public record ShownPhase(Episode episode, int index, double sent, boolean isSlow) {
+
+    /// How many times longer records and shapes are on their way in slow motion.
+    private static final double SLOW_MOTION = 2;
+
+    /// @param shown null between two episodes
+    public static double slowdown(@Nullable ShownPhase shown) {
+        return shown != null && shown.isSlow ? SLOW_MOTION : 1;
+    }
+
+    public Phase phase() {
+        return episode.phases().get(index);
+    }
+
+    public Step step() {
+        return phase().step();
+    }
+
+    public boolean hasArrived() {
+        return sent >= 1;
+    }
+
+    /// Whether the stage has the same layout for both. Only the message may be elsewhere.
+    public boolean isLaidOutAs(ShownPhase other) {
+        return index == other.index
+                && hasArrived() == other.hasArrived()
+                && episode.equals(other.episode);
+    }
+}

@@ -1,0 +1,100 @@
+package dev.vitrine.model.projection.episode;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.vitrine.cluster.recording.Recording;
+import dev.vitrine.cluster.recording.RecordingFile;
+import dev.vitrine.model.projection.snapshot.Episode;
+import dev.vitrine.model.projection.snapshot.Episode.Move;
+import dev.vitrine.model.projection.snapshot.Snapshot;
+import dev.vitrine.model.projection.snapshot.Subject;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/// The phases of the episodes in stored runs of lessons.
+final class EpisodesTest {
+
+    private static final Path PLAYED = Path.of("src/test/resources/played");
+
+    private static Snapshot end(Path run) {
+        try (Recording recording = RecordingFile.open(run)) {
+            return recording.at(recording.size());
+        }
+    }
+
+    private static List<Episode> episodes(String lesson) {
+        return end(PLAYED.resolve(lesson + RecordingFile.SUFFIX)).diagnostics().episodes();
+    }
+
+    private static String steps(Episode episode) {
+        return episode.phases().stream()
+                .map(each -> each.step().name())
+                .collect(Collectors.joining(" "));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "kill-the-leader, BROKER_DIES NO_HEARTBEAT DECISION CLIENTS_FOLLOW",
+        "rolling-restart, BROKER_STOPS DECISION CLIENTS_FOLLOW",
+        "cut-off-leader, BROKER_IS_CUT_OFF NO_HEARTBEAT DECISION CLIENTS_FOLLOW",
+        "unclean-election, BROKER_DIES NEW_CONTROLLER NO_HEARTBEAT DECISION CLIENTS_FOLLOW",
+        "unclean-election, BROKER_DIES NO_HEARTBEAT DECISION DECISION CLIENTS_FOLLOW",
+        "unclean-election, BROKER_RETURNS TRUNCATION COPYING IN_SYNC",
+        "unclean-election, BROKER_RETURNS DECISION CLIENTS_FOLLOW",
+        "rebalance, MEMBER_LEAVES REVOCATION ASSIGNMENT READING",
+        "members-that-stay, MEMBER_IS_MISSED MEMBER_IS_REMOVED REVOCATION ASSIGNMENT READING",
+        "members-that-stay, MEMBER_IS_MISSED MEMBER_JOINS ASSIGNMENT",
+        "share-group, MEMBER_JOINS ASSIGNMENT READING"
+    })
+    void aPhaseExistsOnlyIfItsEventsHappened(String lesson, String steps) {
+        assertThat(episodes(lesson)).extracting(EpisodesTest::steps).contains(steps);
+    }
+
+    /// Each group has one member with six partitions when the second one joins.
+    @ParameterizedTest
+    @CsvSource({"eager, 6, true", "cooperative, 3, true", "modern, 3, false"})
+    void eachProtocolRevokesAndAssignsInItsOwnWay(
+            String group, int revoked, boolean memberAssigns) {
+        Episode second =
+                episodes("rebalance").stream()
+                        .filter(each -> each.group().equals(group))
+                        .toList()
+                        .get(1);
+
+        assertThat(steps(second)).isEqualTo("MEMBER_JOINS REVOCATION ASSIGNMENT READING");
+        assertThat(second.phases().get(1).moves()).hasSize(revoked);
+        assertThat(second.phases().get(2).actors())
+                .singleElement()
+                .isInstanceOf(memberAssigns ? Subject.OfClient.class : Subject.OfNode.class);
+    }
+
+    @Test
+    void aCoordinatorThatMovesIsAPartOfTheDecision() {
+        Episode failover =
+                episodes("kill-the-coordinator").stream()
+                        .filter(each -> each.kind() == Episode.Kind.FAILOVER)
+                        .findFirst()
+                        .orElseThrow();
+
+        assertThat(failover.phases().getLast().moves())
+                .extracting(Move::thing)
+                .containsExactly(new Subject.OfGroup("kitchen"));
+    }
+
+    @Test
+    void aFailoverWithoutAMajorityIsStuck() {
+        Snapshot end = end(Path.of("src/test/resources/truth/no-majority.vitrine"));
+
+        assertThat(end.diagnostics().episodes())
+                .filteredOn(each -> each.isStuck(end.atMs()))
+                .extracting(Episode::awaited)
+                .isNotEmpty()
+                .containsOnly(Episode.Step.NEW_CONTROLLER);
+    }
+}
