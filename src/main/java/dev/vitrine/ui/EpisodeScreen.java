@@ -26,7 +26,7 @@ record EpisodeScreen(RunView view, CurrentSession current, LessonLayout lesson, 
     private boolean isOfStart(Episode episode, Session session) {
         return episode.beganAtMs() - FIRST_JOINS_MS < session.filledAtMs()
                 && !view.travel().episodes().isAnswering()
-                && !view.travel().isPast();
+                && view.travel().pastMs().isEmpty();
     }
 
     @Override

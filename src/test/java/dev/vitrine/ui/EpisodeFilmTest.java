@@ -129,7 +129,7 @@ final class EpisodeFilmTest {
                         "The controller makes broker 3 the leader of orders-1.",
                         "cook1 and shop learn who leads now, and turn to the new leader.");
         assertThat(marks(frames))
-                .contains("controller", "heartbeat", "no heartbeat", "broker 3 leads now");
+                .contains("controller", "heartbeat", "no heartbeat", "broker 3 leads orders-1");
     }
 
     @Test
@@ -143,7 +143,7 @@ final class EpisodeFilmTest {
                                 })
                         .frames();
 
-        assertThat(marks(frames)).contains("controller", "no heartbeat", "broker 3 leads now");
+        assertThat(marks(frames)).contains("controller", "no heartbeat", "broker 3 leads orders-1");
         assertThat(
                         frames.stream()
                                 .flatMap(each -> badge(each.drawing()).stream())
@@ -196,7 +196,12 @@ final class EpisodeFilmTest {
                 card);
         assertSentencesStay(frames);
         assertThat(marks(frames))
-                .contains("coordinator", "join", "give up partitions", "assignment");
+                .contains("coordinator", "join", "give up partitions")
+                .anyMatch(each ->
+                        each.matches(
+                                protocol.equals("consumer")
+                                        ? "assignment"
+                                        : "assignment by cook\\d"));
     }
 
     private static void assertMovesEvenly(

@@ -18,8 +18,8 @@ import java.util.Collections;
 import java.util.List;
 
 /// Makes the animation of the README from free play: the calm cluster, a failover and a rebalance,
-/// both in slow motion. `mvn -q -Pbench -Dbench=dev.vitrine.ui.ReadmePicture`. Look at it before
-/// you commit it.
+/// both in slow motion. `mvn -q -Pbench -Dbench=dev.vitrine.ui.ReadmePicture`. It needs 3 GB of
+/// memory. Look at the film before you commit it.
 final class ReadmePicture {
     private static final Path FILE = Path.of("assets", "failover.gif");
     private static final int WIDTH = 1_366;

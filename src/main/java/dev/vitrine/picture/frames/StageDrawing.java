@@ -125,7 +125,7 @@ public final class StageDrawing {
                     .light(standing);
         }
         if (phase != null) {
-            EpisodeMarks.draw(standing, above, arrangement.stations(), phase, input);
+            EpisodeMarks.draw(standing, above, arrangement.stations(), scene(), phase, input);
         }
         Drawing onTop = standing.drawing(input.width(), above.height());
         Rest still = rest(input, measure);

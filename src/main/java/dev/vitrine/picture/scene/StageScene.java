@@ -686,6 +686,11 @@ public final class StageScene {
                 && snapshot().throttling().of(partition, node).isEmpty();
     }
 
+    /// Whether a message on the stage may have the name of a partition.
+    public boolean namesPartitions() {
+        return options.explains(Term.PARTITION);
+    }
+
     /// What the stage calls a client or a group.
     public String nameOf(String id) {
         return options.nameOf(id);

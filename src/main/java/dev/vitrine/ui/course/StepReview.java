@@ -1,5 +1,7 @@
 package dev.vitrine.ui.course;
 
+import dev.vitrine.model.projection.snapshot.Episode;
+import dev.vitrine.picture.motion.episode.EpisodePlayer;
 import dev.vitrine.picture.words.ShownQuestion;
 import dev.vitrine.ui.course.SeenSteps.Seen;
 import dev.vitrine.ui.model.Futures;
@@ -16,6 +18,7 @@ import org.slf4j.LoggerFactory;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// *Back* and *Show that again*: shows finished steps from the recording, while the cluster stands
 /// still. The player does not know of it. All methods are for the JavaFX thread.
@@ -221,9 +224,13 @@ public final class StepReview {
 
     // ---- within a step -------------------------------------------------------------------------
 
-    /// Replays the shown step from its beginning.
+    /// Replays the shown step from its beginning. If the present step has played an episode, that
+    /// is shown again with its phases.
     public void showAgain() {
-        move(0, true);
+        EpisodePlayer episodes = view.travel().episodes();
+        Optional<Episode> played =
+                episodes.episode().filter(_ -> !layout.isPast() && !model.puzzle().isShown());
+        played.ifPresentOrElse(episode -> episodes.replay(episode.id(), 0), () -> move(0, true));
     }
 
     /// Shows one moment of the shown step.

@@ -9,7 +9,6 @@ import dev.vitrine.model.projection.snapshot.GroupHistory;
 import dev.vitrine.model.projection.snapshot.GroupProtocol;
 import dev.vitrine.model.projection.snapshot.GroupState;
 import dev.vitrine.model.projection.snapshot.GroupStep;
-import dev.vitrine.model.projection.snapshot.MemberState;
 import dev.vitrine.model.projection.snapshot.OffsetResets;
 import dev.vitrine.model.projection.snapshot.OffsetsTopic;
 import dev.vitrine.model.projection.snapshot.RequestApi;

@@ -11,6 +11,7 @@ import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.model.projection.snapshot.Timeouts;
 import dev.vitrine.model.projection.snapshot.Timeouts.Timeout;
 import dev.vitrine.picture.scene.ShownPhase;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.picture.shapes.DrawingInput;
@@ -30,7 +31,12 @@ import java.util.stream.Stream;
 ///
 /// @param sent how far the phase's message has travelled, 0 to 1
 record ControllerMarks(
-        MarkShapes shapes, Stations stations, ShownPhase shown, double sent, DrawingInput input) {
+        MarkShapes shapes,
+        Stations stations,
+        StageScene scene,
+        ShownPhase shown,
+        double sent,
+        DrawingInput input) {
 
     /// How long a heartbeat is on its way in the picture, in the cluster's time.
     private static final long HEARTBEAT_MS = 500;
@@ -159,11 +165,7 @@ record ControllerMarks(
                                 "decision-" + each.getKey(),
                                 controller,
                                 each.getKey(),
-                                each.getValue().size() == 1
-                                        ? say("broker %s leads now", each.getKey())
-                                        : say(
-                                                "broker %s leads %s more partitions",
-                                                each.getKey(), each.getValue().size())));
+                                decisionText(each.getKey(), each.getValue())));
         if (leaders.isEmpty() && broker >= 0) {
             message(
                     "decision",
@@ -174,6 +176,15 @@ record ControllerMarks(
                             : say("no new leader"));
         }
         controller(stations.of(controller), controller, true);
+    }
+
+    private String decisionText(int leader, List<Move> moves) {
+        if (!scene.namesPartitions()) {
+            return say("broker %s leads now", leader);
+        }
+        return moves.size() == 1
+                ? say("broker %s leads %s", leader, moves.getFirst().partition())
+                : say("broker %s leads %s more partitions", leader, moves.size());
     }
 
     /// It leaves the lane at its receiver, and stays there.

@@ -10,6 +10,7 @@ import dev.vitrine.model.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.scene.ClientColours;
 import dev.vitrine.picture.scene.ShownPhase;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.picture.shapes.DrawingInput;
@@ -31,6 +32,7 @@ import java.util.stream.Stream;
 record CoordinatorMessages(
         MarkShapes shapes,
         Stations stations,
+        StageScene scene,
         List<DrawnElement> elements,
         ShownPhase shown,
         double sent,
@@ -78,10 +80,18 @@ record CoordinatorMessages(
             case MEMBER_IS_MISSED -> waitFor(group, toGroup);
             case MEMBER_IS_REMOVED -> message(toGroup, say("removed"), colour);
             case REVOCATION -> message(toGroup, say("give up partitions"), colour);
-            case ASSIGNMENT -> message(toGroup, say("assignment"), colour);
+            case ASSIGNMENT -> message(toGroup, assignment(phase), colour);
             default -> {}
         }
         shapes.pill("coordinator", coordinator, say("coordinator"), colour, true);
+    }
+
+    /// In the classic protocol, the coordinator only passes on what a member has computed.
+    private String assignment(Phase phase) {
+        return !phase.moves().isEmpty()
+                        && phase.actors().getFirst() instanceof Subject.OfClient(String member)
+                ? say("assignment by %s", scene.nameOf(member))
+                : say("assignment");
     }
 
     /// The members that send or get the phase's message.

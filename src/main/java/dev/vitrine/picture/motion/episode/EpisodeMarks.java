@@ -2,6 +2,7 @@ package dev.vitrine.picture.motion.episode;
 
 import dev.vitrine.model.projection.snapshot.Episode;
 import dev.vitrine.picture.scene.ShownPhase;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawingBuilder;
@@ -18,10 +19,12 @@ public final class EpisodeMarks {
     /// A watched cluster shows no messages, because Vitrine has not seen them.
     ///
     /// @param stage the cards at rest
+
     public static void draw(
             DrawingBuilder drawing,
             Drawing stage,
             Stations stations,
+            StageScene scene,
             ShownPhase shown,
             DrawingInput input) {
         if (stations.cards().isEmpty() || input.snapshot().isWatched()) {
@@ -33,9 +36,10 @@ public final class EpisodeMarks {
                         : input.isStill() ? HALFWAY : (1 - Math.cos(Math.PI * shown.sent())) / 2;
         MarkShapes shapes = new MarkShapes(drawing, new Box(0, 0, stage.width(), stage.height()));
         if (shown.episode().kind() == Episode.Kind.REBALANCE) {
-            new CoordinatorMessages(shapes, stations, stage.elements(), shown, sent, input).draw();
+            new CoordinatorMessages(shapes, stations, scene, stage.elements(), shown, sent, input)
+                    .draw();
         } else {
-            new ControllerMarks(shapes, stations, shown, sent, input).draw();
+            new ControllerMarks(shapes, stations, scene, shown, sent, input).draw();
         }
     }
 }

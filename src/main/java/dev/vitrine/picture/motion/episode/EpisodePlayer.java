@@ -26,7 +26,7 @@ import java.util.Set;
 public final class EpisodePlayer {
 
     /// The picture catches up at once when it is later than this.
-    public static final long LATE_MS_MAX = 60_000;
+    private static final long LATE_MS_MAX = 60_000;
 
     /// The least time for which a sentence stays.
     public static final long SENTENCE_MS_MIN = 2_000;

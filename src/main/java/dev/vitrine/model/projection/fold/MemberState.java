@@ -1,11 +1,11 @@
-package dev.vitrine.model.projection.snapshot;
+package dev.vitrine.model.projection.fold;
 
 import dev.vitrine.engine.event.Event;
 
 import java.util.Arrays;
 
 /// How far a member of the consumer protocol has come towards its target assignment (KIP-848).
-public enum MemberState {
+enum MemberState {
     STABLE,
     /// It must give up partitions before it gets others.
     UNREVOKED_PARTITIONS,
@@ -13,7 +13,7 @@ public enum MemberState {
     UNRELEASED_PARTITIONS,
     UNKNOWN;
 
-    public static MemberState of(Event.MemberReconciled event) {
+    static MemberState of(Event.MemberReconciled event) {
         return Arrays.stream(values())
                 .filter(state -> state.name().equals(event.state()))
                 .findFirst()
