@@ -7,6 +7,7 @@ import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.Paint;
 import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.ShapeKey;
 import dev.vitrine.picture.shapes.TextStyle;
 
 import java.util.List;
@@ -24,6 +25,14 @@ record Arrow(Program program, TopicCard topic, boolean writes, double topicY) {
 
     /// @param hasWord whether there is room above it for what the program does
     void draw(Sheet sheet, double topicX, double programX, double programY, boolean hasWord) {
+        String id = (writes ? "writes-" : "reads-") + topic.name() + " " + program.id();
+        try (var _ = sheet.drawing().as(ShapeKey.of(id))) {
+            drawShapes(sheet, topicX, programX, programY, hasWord);
+        }
+    }
+
+    private void drawShapes(
+            Sheet sheet, double topicX, double programX, double programY, boolean hasWord) {
         DrawingBuilder drawing = sheet.drawing();
         Paint paint = Paint.of(topic.colour());
         double width = sheet.isLit(program::has) ? WIDTH + 1 : WIDTH;

@@ -15,6 +15,7 @@ import dev.vitrine.picture.scene.ClientColours;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.ShapeKey;
 import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.shapes.TextStyle;
 
@@ -184,6 +185,12 @@ final class ProgramCard {
 
     /// @param box at least as high as [#height]
     void draw(Box box) {
+        try (var _ = sheet.drawing().as(ShapeKey.ofClient(program.id(), program.isHere()))) {
+            drawCard(box);
+        }
+    }
+
+    private void drawCard(Box box) {
         sheet.card(box, isOwn() || sheet.isLit(program::has), program.isHere());
         double x = box.x() + PADDING;
         double y = box.y() + PADDING;

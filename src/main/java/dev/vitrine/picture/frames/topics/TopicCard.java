@@ -13,6 +13,7 @@ import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.Paint;
 import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.ShapeKey;
 import dev.vitrine.picture.shapes.TextStyle;
 import dev.vitrine.run.RecordRow;
 
@@ -87,6 +88,12 @@ final class TopicCard {
     }
 
     void draw(Box box, Density density) {
+        try (var _ = sheet.drawing().as(ShapeKey.of("topic-" + name()))) {
+            drawCard(box, density);
+        }
+    }
+
+    private void drawCard(Box box, Density density) {
         DrawingBuilder drawing = sheet.drawing();
         Subject subject = new Subject.OfTopic(name());
         boolean isLit =
