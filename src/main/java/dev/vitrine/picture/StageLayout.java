@@ -31,6 +31,7 @@ import dev.vitrine.picture.motion.StageMotion;
 import dev.vitrine.picture.motion.records.RecordDots;
 import dev.vitrine.picture.motion.timing.FreePlayPace;
 import dev.vitrine.picture.motion.timing.RecordFlow;
+import dev.vitrine.picture.motion.timing.RecordFlow.Transfer;
 import dev.vitrine.picture.scene.Highlight;
 import dev.vitrine.picture.scene.Pulsing;
 import dev.vitrine.picture.scene.ReceivedRecords;
@@ -477,7 +478,7 @@ public final class StageLayout implements DrawingSource {
                         || last.isReadable(now, input, options.isLesson(), flow.transfers()))) {
             isBehind |= !isStillSo && last.isBehind(now, input, options.isLesson());
             if (!isAtRest || moves(input)) {
-                drawn = motion.show(lately, input).at(input, flow.transfers(), phase, measure);
+                drawn = motion.show(lately, input).at(input, travelling(), phase, measure);
             }
             isAtRest = !moves(input);
             return drawn;
@@ -534,7 +535,11 @@ public final class StageLayout implements DrawingSource {
         shown = there.arrangement().level();
         rested = there;
         motion.take(there, input);
-        return motion.show(there, input).at(input, flow.transfers(), phase, measure);
+        return motion.show(there, input).at(input, travelling(), phase, measure);
+    }
+
+    private List<Transfer> travelling() {
+        return motion.movesLanes() ? List.of() : flow.transfers();
     }
 
     /// The picture that replaces the brokers, if the step wants one.

@@ -82,7 +82,7 @@ final class TopBar implements RunTitle {
     private String back = "";
     private Supplier<List<MenuItem>> startingPoints = List::of;
     private Runnable onViolated = () -> {};
-    private Consumer<ClusterStatus.Trouble> onTrouble = _ -> {};
+    private Consumer<ClusterStatus.Warning> onTrouble = _ -> {};
     private Consumer<String> copied = _ -> {};
 
     /// Shows where the user is, again.
@@ -125,7 +125,7 @@ final class TopBar implements RunTitle {
     }
 
     /// The worst first.
-    private List<ClusterStatus.Trouble> troubles() {
+    private List<ClusterStatus.Warning> troubles() {
         return Stream.of(
                         status.violated(),
                         status.noController(),
@@ -139,18 +139,18 @@ final class TopBar implements RunTitle {
     }
 
     private String worst(boolean inShort) {
-        List<ClusterStatus.Trouble> all = troubles();
+        List<ClusterStatus.Warning> all = troubles();
         return all.isEmpty()
                 ? ""
                 : inShort
                         ? all.getFirst().inShort()
                                 + (all.size() > 1 ? "  +" + (all.size() - 1) : "")
                         : all.stream()
-                                .map(ClusterStatus.Trouble::text)
+                                .map(ClusterStatus.Warning::text)
                                 .collect(Collectors.joining(" · "));
     }
 
-    private MenuItem item(ClusterStatus.Trouble trouble) {
+    private MenuItem item(ClusterStatus.Warning trouble) {
         Label meaning = PanelParts.text(trouble.meaning(), Styles.MUTED);
         meaning.setPrefWidth(MEANING_WIDTH);
         MenuItem item =
@@ -349,7 +349,7 @@ final class TopBar implements RunTitle {
     }
 
     /// @param action shows the moment when a problem started
-    void onTrouble(Consumer<ClusterStatus.Trouble> action) {
+    void onTrouble(Consumer<ClusterStatus.Warning> action) {
         onTrouble = action;
     }
 

@@ -328,11 +328,15 @@ final class ExploreJourneyTest {
     }
 
     private static void awaitReplay(OpenWindow open) {
-        awaitSentence(open, "No working broker leads orders-1, because broker 2 is down.");
+        Await.until(
+                "the first phase",
+                () ->
+                        open.window().travel().episodes().isReplay()
+                                && text(open, "#news-text").contains("roker 2"));
         assertThat(Fx.on(() -> open.node("#past-frame").isVisible())).isTrue();
         assertThat(open.session().cluster().clock().isPaused()).isFalse();
         assertThat(open.session().cluster().clock().slowdown()).isEqualTo(1);
-        Await.until("the present", () -> !open.window().travel().isPast());
+        Await.until("the present", () -> !open.window().travel().episodes().isReplay());
     }
 
     private static void awaitPlaying(OpenWindow open) {

@@ -6,6 +6,7 @@ import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.ui.common.ScaledRoot;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.course.StartOptions;
@@ -420,6 +421,18 @@ final class OpenWindow implements AutoCloseable {
     void drag(String element, Supplier<Point2D> to) {
         Await.until(element, () -> hasElement(element));
         Mouse.drag(() -> cornerOf(element), to);
+    }
+
+    /// Waits until a new text on the stage has faded in. The movement that brings it has then
+    /// ended.
+    void awaitLabel(String text) {
+        Await.until(
+                text,
+                () ->
+                        window.stage().drawing().shapes().stream()
+                                .anyMatch(each ->
+                                        each instanceof Shape.Label label
+                                                && label.text().equals(text)));
     }
 
     /// On the screen, and just inside. On the JavaFX thread.

@@ -24,6 +24,7 @@ import dev.vitrine.ui.slide.PlayedSteps;
 import dev.vitrine.ui.still.PictureFaults;
 import dev.vitrine.ui.still.ReferenceCheck;
 
+import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.input.KeyCode;
 
@@ -187,10 +188,16 @@ final class StoriesJourneyTest {
         open.click(open.window().stage(), element);
     }
 
+    /// The teacher skips the phases of each episode.
     private void said(String regex) {
         Await.until(
                 regex,
-                () -> Pattern.compile(regex).matcher(line("text") + " " + line("more")).find());
+                () -> {
+                    if (open.has("#phases-skip")) {
+                        ((Button) open.node("#phases-skip")).fire();
+                    }
+                    return Pattern.compile(regex).matcher(line("text") + " " + line("more")).find();
+                });
     }
 
     private String line(String id) {

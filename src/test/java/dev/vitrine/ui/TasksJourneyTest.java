@@ -85,12 +85,15 @@ final class TasksJourneyTest {
                 });
     }
 
+    /// The phases of an episode are one control, like the time bar.
     private List<Node> controls() {
         return Stream.of(".v-top-bar", ".v-news", ".v-time")
                 .flatMap(bar -> open.window().scene().getRoot().lookupAll(bar + " *").stream())
                 .filter(each ->
                         (each instanceof ButtonBase || each instanceof Slider)
                                 && Menus.isShown(each))
+                .map(each -> each.getStyleClass().contains("v-phase") ? each.getParent() : each)
+                .distinct()
                 .toList();
     }
 
@@ -132,8 +135,8 @@ final class TasksJourneyTest {
         onStage("kill-1");
         until("a failover", _ -> orders(0).leader() > 1);
         open.click("#news-again");
-        until("the replay", _ -> open.window().travel().isPast());
-        until("its end", _ -> !open.window().travel().isPast());
+        until("the replay", _ -> open.window().travel().episodes().isReplay());
+        until("its end", _ -> !open.window().travel().episodes().isReplay());
         onStage("restart-1");
         remedy("Let broker 1 lead");
         until("broker 1 leads", _ -> orders(0).leader() == 1);
@@ -289,6 +292,7 @@ final class TasksJourneyTest {
     void aReplicaIsDraggedToANewBroker() {
         open.click("#addBroker");
         said("Broker 4 has no replica");
+        open.awaitLabel("Broker 4");
         open.drag("replica-orders-0@2", () -> open.cornerOf("broker-4"));
         until("the move", _ -> orders(0).replicas().equals(List.of(1, 4, 3)));
         // Broker 4 replaces a preferred leader that does not lead.

@@ -6,7 +6,7 @@ import dev.vitrine.picture.shapes.NumberFormats;
 import dev.vitrine.support.text.Language;
 import dev.vitrine.support.text.Texts;
 import dev.vitrine.ui.model.ClusterStatus;
-import dev.vitrine.ui.model.ClusterStatus.Trouble;
+import dev.vitrine.ui.model.ClusterStatus.Warning;
 import dev.vitrine.ui.model.Score;
 import dev.vitrine.ui.panel.PanelStyles;
 import dev.vitrine.ui.run.Undo;
@@ -57,11 +57,11 @@ class TopBarTest {
                     trouble("no controller"));
 
     private static ClusterStatus headline(
-            Trouble violated,
-            Trouble down,
-            Trouble behind,
-            Trouble leaderless,
-            Trouble noController) {
+            Warning violated,
+            Warning down,
+            Warning behind,
+            Warning leaderless,
+            Warning noController) {
         return new ClusterStatus(
                 violated,
                 down,
@@ -73,8 +73,8 @@ class TopBarTest {
                 "127.0.0.1:19092,127.0.0.1:19093");
     }
 
-    private static Trouble trouble(String text) {
-        return new Trouble(
+    private static Warning trouble(String text) {
+        return new Warning(
                 text,
                 text.replace(" of 16 brokers", "")
                         .replace(" checks", "")

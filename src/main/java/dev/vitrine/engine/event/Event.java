@@ -307,6 +307,8 @@ public sealed interface Event {
     /// Records entered this node's log, as leader or as follower.
     ///
     /// @param batches in which they lie there
+    /// @param checksum the CRC of a producer's batch that a leader has stored; [#NO_BATCH] for
+    ///   copies, markers and several batches; 0 in recordings up to version 19
     record RecordsAppended(
             int node,
             long atMs,
@@ -316,8 +318,35 @@ public sealed interface Event {
             long lastOffset,
             int leaderEpoch,
             int batches,
-            int bytes)
-            implements Event {}
+            int bytes,
+            long checksum)
+            implements Event {
+        public static final long NO_BATCH = -1;
+
+        /// Records that are not one batch of a producer.
+        public RecordsAppended(
+                int node,
+                long atMs,
+                String topic,
+                int partition,
+                long baseOffset,
+                long lastOffset,
+                int leaderEpoch,
+                int batches,
+                int bytes) {
+            this(
+                    node,
+                    atMs,
+                    topic,
+                    partition,
+                    baseOffset,
+                    lastOffset,
+                    leaderEpoch,
+                    batches,
+                    bytes,
+                    NO_BATCH);
+        }
+    }
 
     /// A transaction began or ended in this node's log: its first record or its marker is there.
     record LogTransactionChanged(

@@ -7,7 +7,7 @@ import java.util.List;
 /// @param from see [Kind], like `to`
 /// @param records how many there are from `from` on, without markers
 /// @param keys hashes of the first few keys that were stored; empty for a batch that was not
-///   sampled
+///   sampled. The lower half of each is the hash code of the key's `ByteBuffer`
 
 public record OffsetUse(
         Kind kind, String topic, int partition, long from, long to, int records, List<Long> keys) {

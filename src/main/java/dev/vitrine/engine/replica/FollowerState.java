@@ -1,5 +1,6 @@
 package dev.vitrine.engine.replica;
 
+import dev.vitrine.engine.event.Event;
 import dev.vitrine.engine.log.AppendResult;
 import dev.vitrine.engine.log.EpochEnd;
 import dev.vitrine.engine.log.PartitionLog;
@@ -116,7 +117,8 @@ final class FollowerState {
         int bytes = 0;
         for (RecordBatch batch : copied.batches()) {
             if (batches > 0 && batch.partitionLeaderEpoch() != epoch) {
-                replica.emitAppended(base, last, epoch, batches, bytes);
+                replica.emitAppended(
+                        base, last, epoch, batches, bytes, Event.RecordsAppended.NO_BATCH);
                 base = batch.baseOffset();
                 batches = 0;
                 bytes = 0;
@@ -126,6 +128,6 @@ final class FollowerState {
             batches++;
             bytes += batch.sizeInBytes();
         }
-        replica.emitAppended(base, last, epoch, batches, bytes);
+        replica.emitAppended(base, last, epoch, batches, bytes, Event.RecordsAppended.NO_BATCH);
     }
 }

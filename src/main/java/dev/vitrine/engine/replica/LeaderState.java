@@ -109,7 +109,14 @@ final class LeaderState {
             replica.extendTo(end, result.bytes());
             // A request has one batch for each partition, as Kafka requires.
             replica.emitAppended(
-                    result.baseOffset(), result.lastOffset(), epoch, 1, result.bytes());
+                    result.baseOffset(),
+                    result.lastOffset(),
+                    epoch,
+                    1,
+                    result.bytes(),
+                    origin == AppendOrigin.CLIENT
+                            ? records.firstBatch().checksum()
+                            : Event.RecordsAppended.NO_BATCH);
             replica.emitTransactions(result.transactions());
         }
         if (acks == -1) {

@@ -109,7 +109,13 @@ final class Replica {
         uncommitted.add(endOffset, bytes);
     }
 
-    void emitAppended(long baseOffset, long lastOffset, int leaderEpoch, int batches, int bytes) {
+    void emitAppended(
+            long baseOffset,
+            long lastOffset,
+            int leaderEpoch,
+            int batches,
+            int bytes,
+            long checksum) {
         emitSegments();
         emit(
                 new Event.RecordsAppended(
@@ -121,7 +127,8 @@ final class Replica {
                         lastOffset,
                         leaderEpoch,
                         batches,
-                        bytes));
+                        bytes,
+                        checksum));
     }
 
     /// Reports the segments if they have changed.

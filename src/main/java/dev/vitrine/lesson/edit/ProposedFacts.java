@@ -4,6 +4,7 @@ import static dev.vitrine.lesson.expression.Conditions.equal;
 import static dev.vitrine.lesson.expression.Conditions.ofName;
 import static dev.vitrine.lesson.expression.Conditions.ofPartition;
 import static dev.vitrine.lesson.expression.Function.FENCED;
+import static dev.vitrine.lesson.expression.Function.GENERATION;
 import static dev.vitrine.lesson.expression.Function.ISR;
 import static dev.vitrine.lesson.expression.Function.LAG;
 import static dev.vitrine.lesson.expression.Function.LEADER;
@@ -232,6 +233,27 @@ public final class ProposedFacts {
         return state.clients().stream()
                 .filter(each -> each.isHere() && each.group().equals(group.name()))
                 .count();
+    }
+
+    /// For each group that has not rebalanced, although a static member has ended or started.
+    public static Stream<Fact> withoutRebalance(Snapshot before, Snapshot after) {
+        return after.clients().stream()
+                .filter(each ->
+                        each.settings().containsKey("group.instance.id")
+                                && Stream.ofNullable(before.client(each.name()))
+                                        .anyMatch(was -> was.isHere() != each.isHere()))
+                .flatMap(each -> Stream.ofNullable(after.group(each.group())))
+                .distinct()
+                .filter(group ->
+                        Conditions.canName(group.name())
+                                && !group.state().isRebalancing()
+                                && Stream.ofNullable(before.group(group.name()))
+                                        .anyMatch(was -> was.generation() == group.generation()))
+                .map(group ->
+                        new Fact(
+                                say("The group %s has not rebalanced.", group.name()),
+                                equal(ofName(GENERATION, group.name()), group.generation()),
+                                false));
     }
 
     static Fact members(GroupView it) {

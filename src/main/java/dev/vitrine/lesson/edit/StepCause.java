@@ -14,6 +14,7 @@ import dev.vitrine.lesson.expression.Conditions;
 import dev.vitrine.lesson.expression.Expression;
 import dev.vitrine.lesson.expression.Function;
 import dev.vitrine.model.projection.finding.Finding;
+import dev.vitrine.model.projection.snapshot.Cause;
 import dev.vitrine.model.projection.snapshot.ClientActivity;
 import dev.vitrine.model.projection.snapshot.RecordTotals;
 import dev.vitrine.model.projection.snapshot.Snapshot;
@@ -24,7 +25,6 @@ import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.model.projection.snapshot.Usage.Loss;
-import dev.vitrine.model.projection.wait.Cause;
 
 import java.util.Comparator;
 import java.util.List;
@@ -63,6 +63,8 @@ record StepCause(String address, List<Fact> facts) {
             case CUT_OFF -> at(node.orElse("")).with(fenced(nodes));
             case CLIENT_GONE -> at(ofGone(client, now)).with(members(harm));
             case CLIENT_PAUSED -> at(StepHarm.address(Sign.STATE, client));
+            case MACHINE_FAULT -> at(node.orElse(""));
+            case HOT_KEY -> at(nameOf(Subject.OfPartition.class, cause.subjects()).orElse(""));
             case CLIENT_SLOW, MEMBER_LATE -> at(client.orElse(""));
             case QUOTA ->
                     at(StepHarm.address(Sign.QUOTA, harm.client()))

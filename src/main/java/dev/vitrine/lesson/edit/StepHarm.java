@@ -69,7 +69,8 @@ record StepHarm(Trouble trouble, Snapshot before, Snapshot after) {
                 .filter(each ->
                         each.getKey().kind() == kind
                                 && group().equals(Optional.of(each.getKey().name()))
-                                && each.getValue().atMs() == trouble.sinceMs())
+                                && each.getValue().parts().stream()
+                                        .anyMatch(part -> part.atMs() == trouble.sinceMs()))
                 .map(Map.Entry::getValue)
                 .findFirst();
     }

@@ -14,9 +14,9 @@ import dev.vitrine.model.projection.finding.Finding;
 import dev.vitrine.model.projection.finding.Findings;
 import dev.vitrine.model.projection.finding.Trouble;
 import dev.vitrine.model.projection.finding.Troubles;
+import dev.vitrine.model.projection.snapshot.Cause;
 import dev.vitrine.model.projection.snapshot.RecordTotals.Way;
 import dev.vitrine.model.projection.snapshot.Snapshot;
-import dev.vitrine.model.projection.wait.Cause;
 import dev.vitrine.support.text.Message;
 
 import java.util.ArrayList;
@@ -114,7 +114,9 @@ public record StepOutcome(Trouble trouble, Snapshot before, Snapshot after) {
     /// Whether records come faster than a consumer reads them.
     public boolean comesFromRates() {
         return trouble.kind() == Finding.Kind.LAG_GROWS
-                && (trouble.cause() == null || trouble.cause().kind() == Cause.Kind.CLIENT_SLOW);
+                && (trouble.cause() == null
+                        || trouble.cause().kind() == Cause.Kind.CLIENT_SLOW
+                        || trouble.cause().kind() == Cause.Kind.HOT_KEY);
     }
 
     /// Whether it happens to records that the logs had before the step.

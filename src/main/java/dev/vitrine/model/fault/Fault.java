@@ -2,6 +2,7 @@ package dev.vitrine.model.fault;
 
 import static dev.vitrine.model.fault.FaultDescription.happens;
 import static dev.vitrine.model.fault.FaultDescription.lasts;
+import static dev.vitrine.model.fault.FaultDescription.ofFrame;
 import static dev.vitrine.model.fault.FaultDescription.repairs;
 
 import dev.vitrine.support.text.Message;
@@ -57,6 +58,19 @@ public sealed interface Fault {
     /// @param names what a node is called: `broker 2`
     FaultDescription description(IntFunction<Message> names);
 
+    /// How a sentence names it when it does harm. Null for a repair, and for what happens to one
+    /// frame.
+    default @Nullable FaultCause asCause(IntFunction<Message> names) {
+        return description(names).cause();
+    }
+
+    private static FaultCause down(Message name) {
+        return new FaultCause(
+                Message.of("%s {2$is|are} down", name, 1),
+                Message.of("%s {2$was|were} down", name, 1),
+                Message.of("Restart %s", name));
+    }
+
     // ---- nodes ---------------------------------------------------------------------------------
 
     /// Ends a node's process abruptly. Its disk keeps what was written. When the power is lost too,
@@ -69,6 +83,7 @@ public sealed interface Fault {
                             powerLoss ? FaultVerb.POWER_LOSS : FaultVerb.KILL,
                             node,
                             Message.of(powerLoss ? "%s loses power" : "%s is killed", name),
+                            down(name),
                             new Restart(node),
                             Message.of("%s runs again", name))
                     .withOwnEvent();
@@ -84,6 +99,7 @@ public sealed interface Fault {
                             FaultVerb.STOP,
                             node,
                             Message.of("%s is asked to stop", name),
+                            down(name),
                             new Restart(node),
                             Message.of("%s runs again", name))
                     .withOwnEvent();
@@ -115,8 +131,8 @@ public sealed interface Fault {
             return happens(
                     FaultVerb.WIPE,
                     node,
-                    Message.of(
-                            "the disk of %s is wiped: nothing is left on it", names.apply(node)));
+                    Message.of("the disk of %s is wiped: nothing is left on it", names.apply(node)),
+                    Message.of("the disk of %s was wiped", names.apply(node)));
         }
     }
 
@@ -129,6 +145,10 @@ public sealed interface Fault {
                             FaultVerb.PAUSE,
                             node,
                             Message.of("%s is paused: it looks alive and answers nothing", name),
+                            new FaultCause(
+                                    Message.of("%s {2$is|are} paused", name, 1),
+                                    Message.of("%s {2$was|were} paused", name, 1),
+                                    Message.of("Resume %s", name)),
                             new Resume(node),
                             Message.of("%s goes on", name))
                     .withOwnEvent();
@@ -177,6 +197,16 @@ public sealed interface Fault {
                                     ms > 0 ? "%s is %s ahead" : "%s is %s behind",
                                     clock,
                                     duration(ms)),
+                            new FaultCause(
+                                    Message.of(
+                                            ms > 0 ? "%s is %s ahead" : "%s is %s behind",
+                                            clock,
+                                            duration(ms)),
+                                    Message.of(
+                                            ms > 0 ? "%s was set %s ahead" : "%s was set %s back",
+                                            clock,
+                                            duration(ms)),
+                                    Message.of("Correct %s", clock)),
                             new Skew(node, 0),
                             undone);
         }
@@ -220,6 +250,10 @@ public sealed interface Fault {
                             FaultVerb.SLOW_DISK,
                             operands,
                             Message.of("%s is slow: a write takes %s ms", disk, ms),
+                            new FaultCause(
+                                    Message.of("%s is slow", disk),
+                                    Message.of("%s was slow", disk),
+                                    Message.of("Repair the disk of %s", names.apply(node))),
                             new SlowDisk(node, 0),
                             undone);
         }
@@ -239,6 +273,10 @@ public sealed interface Fault {
                     FaultVerb.FULL_DISK,
                     node,
                     Message.of("%s is full", disk),
+                    new FaultCause(
+                            Message.of("%s is full", disk),
+                            Message.of("%s was full", disk),
+                            Message.of("Repair the disk of %s", names.apply(node))),
                     new MendDisk(node),
                     Message.of("%s has space", disk));
         }
@@ -282,7 +320,9 @@ public sealed interface Fault {
                     node + " " + log,
                     Message.of(
                             "the newest batch of %s is damaged on the disk of %s",
-                            log, names.apply(node)));
+                            log, names.apply(node)),
+                    Message.of(
+                            "a batch of %s was damaged on the disk of %s", log, names.apply(node)));
         }
     }
 
@@ -297,12 +337,25 @@ public sealed interface Fault {
         public FaultDescription description(IntFunction<Message> names) {
             Message one = from.description(names);
             Message other = to.description(names);
+            Message sentence =
+                    Message.of(
+                            oneWay
+                                    ? "nothing gets from %s to %s"
+                                    : "nothing passes between %s and %s",
+                            one,
+                            other);
             return lasts(
                     oneWay ? FaultVerb.CUT_ONE_WAY : FaultVerb.CUT,
                     from.text() + " " + to.text(),
-                    oneWay
-                            ? Message.of("nothing gets from %s to %s", one, other)
-                            : Message.of("nothing passes between %s and %s", one, other),
+                    sentence,
+                    FaultCause.ofLinks(
+                            sentence,
+                            Message.of(
+                                    oneWay
+                                            ? "nothing got from %s to %s"
+                                            : "nothing passed between %s and %s",
+                                    one,
+                                    other)),
                     new Heal(from, to),
                     FaultDescription.LINKS_UNDONE);
         }
@@ -318,6 +371,10 @@ public sealed interface Fault {
             String times = (msMin == msMax ? "" : msMin + "..") + msMax;
             String operands = route.link() + " " + times;
             Message frames = route.description(names);
+            Message sentence =
+                    msMin == msMax
+                            ? Message.of("%s is delayed by %s ms", frames, msMax)
+                            : Message.of("%s is delayed by %s to %s ms", frames, msMin, msMax);
             return msMax == 0
                     ? repairs(
                             FaultVerb.DELAY,
@@ -327,10 +384,8 @@ public sealed interface Fault {
                     : lasts(
                             FaultVerb.DELAY,
                             operands,
-                            msMin == msMax
-                                    ? Message.of("%s is delayed by %s ms", frames, msMax)
-                                    : Message.of(
-                                            "%s is delayed by %s to %s ms", frames, msMin, msMax),
+                            sentence,
+                            FaultCause.ofLinks(sentence, Message.of("%s was delayed", frames)),
                             new Delay(route, 0, 0),
                             FaultDescription.LINKS_UNDONE);
         }
@@ -340,10 +395,14 @@ public sealed interface Fault {
     record Drop(Route route) implements OfLinks {
         @Override
         public FaultDescription description(IntFunction<Message> names) {
+            Message sentence = Message.of("%s is lost on its way", route.description(names));
             return lasts(
                     FaultVerb.DROP,
                     route.link(),
-                    Message.of("%s is lost on its way", route.description(names)),
+                    sentence,
+                    FaultCause.ofLinks(
+                            sentence,
+                            Message.of("%s was lost on its way", route.description(names))),
                     new Heal(route.from(), route.to()),
                     FaultDescription.LINKS_UNDONE);
         }
@@ -373,6 +432,12 @@ public sealed interface Fault {
         public FaultDescription description(IntFunction<Message> names) {
             String operands = route.link() + " " + error + (times == ALWAYS ? "" : " " + times);
             Message requests = route.description(names);
+            Message sentence =
+                    times == ALWAYS
+                            ? Message.of("%s gets the injected error %s", requests, error)
+                            : Message.of(
+                                    "%s gets the injected error %s, for %s {request|requests}",
+                                    requests, error, times);
             return times == 0
                     ? repairs(
                             FaultVerb.FAIL,
@@ -382,12 +447,10 @@ public sealed interface Fault {
                     : lasts(
                             FaultVerb.FAIL,
                             operands,
-                            times == ALWAYS
-                                    ? Message.of("%s gets the injected error %s", requests, error)
-                                    : Message.of(
-                                            "%s gets the injected error %s, for %s"
-                                                    + " {request|requests}",
-                                            requests, error, times),
+                            sentence,
+                            FaultCause.ofLinks(
+                                    sentence,
+                                    Message.of("%s got the injected error %s", requests, error)),
                             ended(),
                             FaultDescription.LINKS_UNDONE);
         }
@@ -423,10 +486,18 @@ public sealed interface Fault {
     record Hold(Route route) implements OfLinks {
         @Override
         public FaultDescription description(IntFunction<Message> names) {
+            Message sentence = Message.of("%s is held", route.description(names));
             return lasts(
                     FaultVerb.HOLD,
                     route.link(),
-                    Message.of("%s is held", route.description(names)),
+                    sentence,
+                    new FaultCause(
+                            sentence,
+                            Message.of("%s was held", route.description(names)),
+                            Message.of(
+                                    route.partition().isEmpty()
+                                            ? "End this fault"
+                                            : "Let it copy again")),
                     new Release(route),
                     FaultDescription.LINKS_UNDONE);
         }
@@ -465,7 +536,7 @@ public sealed interface Fault {
     record Swallow(Route route) implements OfFrame {
         @Override
         public FaultDescription description(IntFunction<Message> names) {
-            return happens(
+            return ofFrame(
                             FaultVerb.SWALLOW,
                             route.text(),
                             Message.of("the user drops a held frame"))
@@ -489,7 +560,7 @@ public sealed interface Fault {
     record SwallowFrame(long frame) implements OfFrame {
         @Override
         public FaultDescription description(IntFunction<Message> names) {
-            return happens(
+            return ofFrame(
                             FaultVerb.SWALLOW,
                             "#" + frame,
                             Message.of("the user drops frame #%s", frame))
@@ -501,7 +572,7 @@ public sealed interface Fault {
     record DelayFrame(long frame, int ms) implements OfFrame {
         @Override
         public FaultDescription description(IntFunction<Message> names) {
-            return happens(
+            return ofFrame(
                     FaultVerb.DELAY,
                     "#" + frame + " " + ms,
                     Message.of("the user delays frame #%s by %s ms", frame, ms));

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param text the fault as lessons and `serve` write it: `slow-disk 2 50`
 /// @param sentence what happens, for people, without capital letter and full stop
+/// @param cause how a sentence names it when it does harm; null for a repair and for one frame
 /// @param isRepair whether it makes something better
 /// @param end ends the fault; null when nothing does, or when it is a repair
 /// @param undone what is true again after the user has undone it: `broker 2 runs again`; empty when
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 public record FaultDescription(
         String text,
         Message sentence,
+        @Nullable FaultCause cause,
         boolean isRepair,
         @Nullable Fault end,
         Message undone,
@@ -25,14 +27,35 @@ public record FaultDescription(
 
     /// A fault that lasts until another one ends it.
     static FaultDescription lasts(
-            FaultVerb verb, Object operands, Message sentence, Fault end, Message undone) {
-        return new FaultDescription(verb.text(operands), sentence, false, end, undone, false);
+            FaultVerb verb,
+            Object operands,
+            Message sentence,
+            FaultCause cause,
+            Fault end,
+            Message undone) {
+        return new FaultDescription(
+                verb.text(operands), sentence, cause, false, end, undone, false);
     }
 
     /// A fault that happens once and cannot be undone.
-    static FaultDescription happens(FaultVerb verb, Object operands, Message sentence) {
+    ///
+    /// @param cause follows "because"
+    static FaultDescription happens(
+            FaultVerb verb, Object operands, Message sentence, Message cause) {
         return new FaultDescription(
-                verb.text(operands), sentence, false, null, Message.EMPTY, false);
+                verb.text(operands),
+                sentence,
+                new FaultCause(cause, cause, Message.EMPTY),
+                false,
+                null,
+                Message.EMPTY,
+                false);
+    }
+
+    /// What the user does to one frame. Its result is seen at once.
+    static FaultDescription ofFrame(FaultVerb verb, Object operands, Message sentence) {
+        return new FaultDescription(
+                verb.text(operands), sentence, null, false, null, Message.EMPTY, false);
     }
 
     /// A repair.
@@ -40,10 +63,10 @@ public record FaultDescription(
     /// @param undone empty when it cannot be undone
     static FaultDescription repairs(
             FaultVerb verb, Object operands, Message sentence, Message undone) {
-        return new FaultDescription(verb.text(operands), sentence, true, null, undone, false);
+        return new FaultDescription(verb.text(operands), sentence, null, true, null, undone, false);
     }
 
     FaultDescription withOwnEvent() {
-        return new FaultDescription(text, sentence, isRepair, end, undone, true);
+        return new FaultDescription(text, sentence, cause, isRepair, end, undone, true);
     }
 }

@@ -3,6 +3,7 @@ package dev.vitrine.model.projection;
 import dev.vitrine.engine.event.Event;
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.model.fault.Fault;
+import dev.vitrine.model.projection.finding.PresentCauses;
 import dev.vitrine.model.projection.fold.AbortedRecordsFold;
 import dev.vitrine.model.projection.fold.AccountsFold;
 import dev.vitrine.model.projection.fold.ActivityLog;
@@ -13,6 +14,7 @@ import dev.vitrine.model.projection.fold.ClientsFold;
 import dev.vitrine.model.projection.fold.DeliveriesFold;
 import dev.vitrine.model.projection.fold.FrameTrafficFold;
 import dev.vitrine.model.projection.fold.GroupsFold;
+import dev.vitrine.model.projection.fold.HarmCauses;
 import dev.vitrine.model.projection.fold.LastActionFold;
 import dev.vitrine.model.projection.fold.MessagesFold;
 import dev.vitrine.model.projection.fold.NodesFold;
@@ -70,7 +72,8 @@ public final class Projector implements Copyable {
     private final DiagnosticsFold diagnostics =
             new DiagnosticsFold(nodes, topics, groups, clients, usage, activity);
     private final ClientMetadataFold clientMetadata = new ClientMetadataFold(topics, groups);
-    private final RecordTotalsFold totals = new RecordTotalsFold(topics, groups, usage, aborted);
+    private final RecordTotalsFold totals =
+            new RecordTotalsFold(topics, groups, usage, accounts, aborted);
     private final ReportedRecordsFold sent = new ReportedRecordsFold();
     private final ReportedRecordsFold read = new ReportedRecordsFold();
     private final LastActionFold actions = new LastActionFold();
@@ -110,13 +113,15 @@ public final class Projector implements Copyable {
             accounts.connected(e);
         }
         Event event = emitted;
+        HarmCauses causes = new PresentCauses(this::snapshot);
         if (!groups.isOutdated(emitted)) {
             aborted.apply(emitted);
             event = names.named(emitted, this::known);
             accounts.apply(event);
             usage.apply(event);
-            totals.apply(event);
+            totals.apply(event, causes);
             fold(event);
+            accounts.updateCommits(event);
             rights.apply(event);
         }
         names.timePassed(atMs);
@@ -130,6 +135,7 @@ public final class Projector implements Copyable {
         clients.timePassed(atMs);
         uses.timePassed(atMs);
         usage.timePassed(atMs, isInOrder);
+        usage.explainLosses(causes);
         diagnostics.apply(event, nodes.controller(), events, atMs);
         messages.timePassed(atMs);
         if (isForPictures) {
@@ -201,13 +207,11 @@ public final class Projector implements Copyable {
             case Event.ConfigChanged e -> topics.configChanged(e);
             case Event.ReplicaOpened e -> topics.replicaOpened(e);
             case Event.ReplicaRoleTaken e -> topics.roleTaken(e);
-            case Event.RecordsAppended e ->
-                    topics.appended(
-                            e, () -> messages.takeWriter(e.node(), e.topic(), e.partition()));
+            case Event.RecordsAppended e -> topics.appended(e, accounts.writer());
             case Event.LogTransactionChanged e -> topics.transactionChanged(e);
             case Event.DuplicateBatchReceived e -> {
                 topics.duplicateReceived(e);
-                var _ = messages.takeWriter(e.node(), e.topic(), e.partition());
+
                 deliveries.duplicateReceived(e);
             }
             case Event.HighWatermarkMoved e -> topics.highWatermarkMoved(e);
@@ -400,7 +404,7 @@ public final class Projector implements Copyable {
                 nodes.view(),
                 topics.view(),
                 topics.missing(),
-                clients.view(atMs, deliveries),
+                clients.view(atMs, deliveries, accounts),
                 clientMetadata.view(),
                 uses.view(),
                 groups.view(),

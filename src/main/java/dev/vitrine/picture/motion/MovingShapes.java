@@ -14,7 +14,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /// Moves one layer of the stage from any drawing to the next, by the [ShapeKey]s of its shapes. A
 /// shape that both drawings have moves and changes its colour. The others fade: first the old ones
@@ -92,12 +94,16 @@ final class MovingShapes {
             oldGoals.put(oldIds.get(i), goal.shapes().get(i));
         }
         ids = idsOf(there);
+        Set<String> oldThings = oldIds.stream().map(Id::thing).collect(Collectors.toSet());
         Map<Id, Movement> next = new HashMap<>();
         for (int i = 0; i < ids.size(); i++) {
             Id id = ids.get(i);
             Shape old = oldGoals.remove(id);
             Movement running = movements.get(id);
-            if (old == null) {
+            if (old == null && id.kind instanceof Shape.Glyph && oldThings.contains(id.thing)) {
+                // The symbol of a new state comes with its colour, which some eyes cannot see.
+                leaving.removeIf(each -> each.id.equals(id));
+            } else if (old == null) {
                 next.put(id, new Movement(takeBack(id), time));
             } else if (!old.equals(there.shapes().get(i))
                     && (running == null || running.from != null)) {

@@ -10,6 +10,7 @@ import dev.vitrine.picture.shapes.ShapeKey;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -39,6 +40,7 @@ public final class StageMotion {
     private double width;
     private double height;
     private boolean isOff;
+    private boolean movesLanes;
     private double slowdown = 1;
 
     /// Slow at both ends.
@@ -59,6 +61,12 @@ public final class StageMotion {
 
     public boolean isMoving() {
         return below.isMoving() || above.isMoving();
+    }
+
+    /// Whether brokers or rows are on their way. The lanes of records are then not where they are
+    /// drawn.
+    public boolean movesLanes() {
+        return movesLanes && isMoving();
     }
 
     /// The stage is empty, so the next drawing comes from nowhere.
@@ -91,6 +99,7 @@ public final class StageMotion {
         }
         long lengthMs = zooms ? ZOOM_MS : Math.round(LENGTH_MS * slowdown);
         boolean isNew = zooms || !states.equals(before) || haveMoved(here.above(), there.above());
+        movesLanes = movesLanes() || (isNew && !places(here.above()).equals(places(there.above())));
         // During an episode, the end of a wire also glides to a new record.
         if (isNew || there.scene().episode().isShown()) {
             below.moveTo(there.below(), input.frameMs(), lengthMs);
@@ -142,6 +151,16 @@ public final class StageMotion {
             }
         }
         return false;
+    }
+
+    /// The brokers with their places, and the replicas.
+    private static List<Object> places(Drawing drawing) {
+        return drawing.elements().stream()
+                .filter(each -> each.role() == Role.BROKER || each.role() == Role.REPLICA)
+                .<Object>map(each -> each.role() == Role.BROKER ? each.bounds().x() : each.id())
+                .distinct()
+                .sorted(Comparator.comparing(Object::toString))
+                .toList();
     }
 
     private static boolean isFar(double from, double to) {

@@ -3,9 +3,9 @@ package dev.vitrine.picture.scene;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.SignTrait;
 import dev.vitrine.lesson.Term;
-import dev.vitrine.model.projection.snapshot.Majority;
 import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.model.projection.wait.Majority;
 
 import java.util.List;
 

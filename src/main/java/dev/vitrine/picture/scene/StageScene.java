@@ -6,7 +6,6 @@ import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.SignTrait;
 import dev.vitrine.lesson.Term;
-import dev.vitrine.model.projection.snapshot.Majority;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.model.projection.snapshot.Snapshot.GroupView;
@@ -15,6 +14,7 @@ import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.model.projection.snapshot.Snapshot.TopicView;
 import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.model.projection.wait.Majority;
 import dev.vitrine.picture.motion.timing.RecordFlow;
 import dev.vitrine.picture.motion.timing.RecordFlow.Transfer;
 import dev.vitrine.picture.shapes.Colour;
@@ -210,7 +210,7 @@ public final class StageScene {
     }
 
     public PartState stateOf(NodeView node) {
-        return PartState.of(snapshot, node);
+        return PartState.of(snapshot, node).orWorse(troubles.of(new Subject.OfNode(node.id())));
     }
 
     /// A group that shows its coordinator also shows that it has none.

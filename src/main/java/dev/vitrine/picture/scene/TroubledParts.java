@@ -4,9 +4,9 @@ import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.model.projection.finding.Finding;
 import dev.vitrine.model.projection.finding.Findings;
 import dev.vitrine.model.projection.finding.Trouble;
+import dev.vitrine.model.projection.snapshot.Cause;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Subject;
-import dev.vitrine.model.projection.wait.Cause;
 
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -26,6 +26,8 @@ public final class TroubledParts {
             EnumSet.of(
                     Finding.Kind.RECORDS_LOST,
                     Finding.Kind.WRITES_TO_FORMER_LEADER,
+                    Finding.Kind.FETCH_LOOP,
+                    Finding.Kind.UNCOMMITTED,
                     Finding.Kind.FOLLOWER_DOWN,
                     Finding.Kind.TOO_FEW_IN_SYNC);
 
@@ -65,8 +67,10 @@ public final class TroubledParts {
                 && cause.kind() != Cause.Kind.CLIENT_GONE
                 && cause.kind() != Cause.Kind.PAST) {
             cause.subjects().stream()
-                    .filter(Subject.OfClient.class::isInstance)
-                    .forEach(client -> states.merge(client, PartState.STUCK, PartState::orWorse));
+                    .filter(each ->
+                            each instanceof Subject.OfClient
+                                    || cause.kind() == Cause.Kind.MACHINE_FAULT)
+                    .forEach(part -> states.merge(part, PartState.STUCK, PartState::orWorse));
         }
     }
 
@@ -77,7 +81,7 @@ public final class TroubledParts {
         };
     }
 
-    /// Of a client or a group.
+    /// Of a client, a group, or a node whose disk or clock does harm.
     public PartState of(Subject thing) {
         return states.getOrDefault(thing, PartState.HEALTHY);
     }

@@ -76,7 +76,7 @@ public record OutsideClientText(ClientView client, OutsideClient seen) {
             details.add(Detail.of(say("Writes to"), String.join(", ", seen.writes())));
         }
         if (hasWritten()) {
-            String label = say(seen.acks().equals("0") ? "Unconfirmed" : "Acknowledged");
+            String label = say(seen.acks().equals("0") ? "Unconfirmed" : "Stored");
             details.add(Detail.of(label, grouped(seen.written())));
             details.add(Detail.of("acks", seen.acks()));
             details.add(Detail.of("idempotence", seen.isIdempotent() ? "on" : "off"));

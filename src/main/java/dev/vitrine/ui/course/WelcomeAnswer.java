@@ -5,6 +5,7 @@ import static dev.vitrine.support.text.Texts.say;
 import dev.vitrine.model.projection.finding.Finding;
 import dev.vitrine.model.projection.finding.FindingsFeed;
 import dev.vitrine.model.projection.finding.Trouble;
+import dev.vitrine.model.projection.news.Headline;
 import dev.vitrine.model.projection.news.News;
 import dev.vitrine.model.projection.news.NewsFeed;
 import dev.vitrine.model.projection.news.PhaseText;
@@ -60,24 +61,26 @@ final class WelcomeAnswer {
                 feed.of(now).stream()
                         .filter(each ->
                                 each.kind().isOfLeader() || each.kind() == News.Kind.IN_SYNC)
-                        .filter(each -> each.holdsIn(now))
                         .toList();
         // The line on the orders says what the clients suffer.
-        return findings.of(now).troubles().stream()
-                .filter(each ->
-                        each.kind().level() == Finding.Level.PROBLEM
-                                && (each.subjects().getFirst() instanceof Subject.OfNode
-                                        || each.subjects().getFirst()
-                                                instanceof Subject.OfPartition))
-                .findFirst()
-                .map(each ->
+        List<Finding> ofCluster =
+                findings.of(now)
+                        .only(each ->
+                                each.trouble() != null
+                                        && each.isProblem()
+                                        && (each.about() instanceof Subject.OfNode
+                                                || each.about() instanceof Subject.OfPartition));
+        return Headline.among(now, ofBrokers, ofCluster)
+                .map(said ->
                         new Text(
-                                say(asShown(each.sentence(), now)),
-                                (orders(now) + " " + advice(each, now)).strip()))
-                .or(() ->
-                        News.latest(ofBrokers)
-                                .map(news ->
-                                        new Text(say(asShown(news.text(), now)), orders(now))));
+                                say(asShown(said.text(), now)),
+                                (orders(now)
+                                                + " "
+                                                + Optional.ofNullable(said.finding())
+                                                        .map(Finding::trouble)
+                                                        .map(each -> advice(each, now))
+                                                        .orElse(""))
+                                        .strip()));
     }
 
     /// The first screen has no button beside its sentence.

@@ -4,9 +4,9 @@ import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.ViewDirective.Target;
+import dev.vitrine.model.projection.snapshot.Cause;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Subject;
-import dev.vitrine.model.projection.wait.Cause;
 import dev.vitrine.picture.shapes.Colour;
 
 import org.jspecify.annotations.Nullable;

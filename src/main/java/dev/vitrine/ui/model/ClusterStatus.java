@@ -3,15 +3,17 @@ package dev.vitrine.ui.model;
 import static dev.vitrine.support.text.Texts.english;
 import static dev.vitrine.support.text.Texts.say;
 
+import dev.vitrine.model.projection.finding.Finding;
 import dev.vitrine.model.projection.finding.Findings;
+import dev.vitrine.model.projection.news.Headline;
 import dev.vitrine.model.projection.snapshot.ClusterCounts;
 import dev.vitrine.model.projection.snapshot.Incident;
-import dev.vitrine.model.projection.snapshot.Majority;
 import dev.vitrine.model.projection.snapshot.Observation;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.model.projection.wait.Majority;
 import dev.vitrine.picture.shapes.NumberFormats;
 import dev.vitrine.run.ClusterSetup;
 
@@ -31,13 +33,13 @@ import java.util.stream.Collectors;
 /// @param noController `no controller` or `no new leaders`, but not before the first controller
 /// @param bootstrap the brokers' addresses for clients, running ones first; empty before the first
 public record ClusterStatus(
-        Trouble violated,
-        Trouble brokersDown,
-        Trouble underReplicated,
-        Trouble offline,
-        Trouble rebalances,
-        Trouble lag,
-        Trouble noController,
+        Warning violated,
+        Warning brokersDown,
+        Warning underReplicated,
+        Warning offline,
+        Warning rebalances,
+        Warning lag,
+        Warning noController,
         String bootstrap) {
 
     private static final String BEGAN = english("Click to see when it began.");
@@ -57,24 +59,24 @@ public record ClusterStatus(
     /// @param meaning an explanation
     /// @param fromMs when it started; [#FROM_THE_START] when it was always there
     /// @param about what it concerns
-    public record Trouble(String text, String inShort, String meaning, long fromMs, Subject about) {
+    public record Warning(String text, String inShort, String meaning, long fromMs, Subject about) {
         static final long FROM_THE_START = 0;
-        private static final Trouble NONE = new Trouble("", "", "");
+        private static final Warning NONE = new Warning("", "", "");
 
         /// A problem of the whole cluster that was always there.
-        public Trouble(String words, String inShort, String meaning) {
+        public Warning(String words, String inShort, String meaning) {
             this(words, inShort, meaning, FROM_THE_START, new Subject.OfCluster());
         }
 
-        private static Trouble of(long count, String text, String inShort, String meaning) {
-            return count == 0 ? NONE : new Trouble(text, say(inShort, count), meaning);
+        private static Warning of(long count, String text, String inShort, String meaning) {
+            return count == 0 ? NONE : new Warning(text, say(inShort, count), meaning);
         }
 
-        private Trouble and(Trouble other) {
+        private Warning and(Warning other) {
             if (text.isEmpty() || other.text.isEmpty()) {
                 return text.isEmpty() ? other : this;
             }
-            return new Trouble(
+            return new Warning(
                     text + ", " + other.text,
                     inShort + ", " + other.inShort,
                     meaning + "\n" + other.meaning,
@@ -83,12 +85,12 @@ public record ClusterStatus(
         }
 
         /// Adds when the incident started.
-        private Trouble since(Snapshot snapshot, Incident.Kind kind) {
+        private Warning since(Snapshot snapshot, Incident.Kind kind) {
             return lasting(snapshot, kind).stream()
                     .findFirst()
                     .filter(_ -> !text.isEmpty())
                     .map(is ->
-                            new Trouble(
+                            new Warning(
                                     text,
                                     inShort,
                                     meaning + " " + say(BEGAN),
@@ -98,18 +100,24 @@ public record ClusterStatus(
         }
 
         /// A problem of consumer groups. If several have it, the first one is described.
-        private static Trouble of(Snapshot snapshot, Incident.Kind kind, String inShort) {
+        private static Warning of(Snapshot snapshot, Incident.Kind kind, String inShort) {
             List<Incident> all = lasting(snapshot, kind);
             if (all.isEmpty()) {
                 return NONE;
             }
             Incident first = all.getFirst();
             int others = all.size() - 1;
+            List<Finding> its =
+                    Findings.of(snapshot)
+                            .only(each ->
+                                    each.subjects().contains(first.about())
+                                            && (each.kind() == Finding.Kind.REBALANCE_LOOP)
+                                                    == (kind == Incident.Kind.REBALANCE_LOOP));
             String meaning =
-                    Findings.of(snapshot, first)
-                            .map(it -> say(it.evidence()) + " " + say(it.advice()))
+                    Headline.among(snapshot, List.of(), its)
+                            .map(it -> say(it.text()) + " " + say(it.more()))
                             .orElse("");
-            return new Trouble(
+            return new Warning(
                     IncidentText.of(first) + (others == 0 ? "" : " (+" + others + ")"),
                     inShort,
                     (others == 0
@@ -137,12 +145,12 @@ public record ClusterStatus(
         ClusterCounts counts = ClusterCounts.of(snapshot);
         long violated = snapshot.diagnostics().violated();
         return new ClusterStatus(
-                Trouble.of(
+                Warning.of(
                         violated,
                         say("%s {check|checks} violated", NumberFormats.grouped(violated)),
                         english("%s violated"),
                         say("An invariant was violated. Click for details.")),
-                Trouble.of(
+                Warning.of(
                                 counts.brokersDown(),
                                 say(
                                         snapshot.isWatched()
@@ -157,7 +165,7 @@ public record ClusterStatus(
                                                         + " them."
                                                 : "Their processes are not running."))
                         .since(snapshot, Incident.Kind.BROKERS_DOWN),
-                Trouble.of(
+                Warning.of(
                                 counts.underReplicated(),
                                 say(
                                         "%s {partition|partitions} not in sync",
@@ -172,29 +180,29 @@ public record ClusterStatus(
                                 counts.leaderless() == 0
                                         ? internalLeaderless(snapshot)
                                         : leaderless(snapshot, counts.leaderless())),
-                Trouble.of(snapshot, Incident.Kind.REBALANCE_LOOP, say("rebalance loop")),
-                Trouble.of(snapshot, Incident.Kind.GROWING_LAG, say("lag grows")),
+                Warning.of(snapshot, Incident.Kind.REBALANCE_LOOP, say("rebalance loop")),
+                Warning.of(snapshot, Incident.Kind.GROWING_LAG, say("lag grows")),
                 noController(snapshot),
                 bootstrap(snapshot.nodes()));
     }
 
-    private static Trouble noController(Snapshot snapshot) {
+    private static Warning noController(Snapshot snapshot) {
         Observation seen = snapshot.diagnostics().observation();
         if (snapshot.controller().isKnown()
                 || snapshot.controller().epoch() <= 0
                 || (seen != null && !seen.lacksController())) {
-            return Trouble.NONE;
+            return Warning.NONE;
         }
         String text = say(Majority.isOfBrokers(snapshot) ? "no new leaders" : "no controller");
-        return new Trouble(
+        return new Warning(
                         text,
                         text,
                         say("Without an active controller, no partition gets a new leader."))
                 .since(snapshot, Incident.Kind.BROKERS_DOWN);
     }
 
-    private static Trouble leaderless(Snapshot snapshot, int partitions) {
-        return Trouble.of(
+    private static Warning leaderless(Snapshot snapshot, int partitions) {
+        return Warning.of(
                         partitions,
                         say("%s without a leader", partitions),
                         english("%s without a leader"),
@@ -206,7 +214,7 @@ public record ClusterStatus(
 
     /// Groups and transactions stop when Kafka's internal topics have no leader, so this is not
     /// left out.
-    private static Trouble internalLeaderless(Snapshot snapshot) {
+    private static Warning internalLeaderless(Snapshot snapshot) {
         String names =
                 snapshot.topics().stream()
                         .filter(topic -> topic.internal())
@@ -215,8 +223,8 @@ public record ClusterStatus(
                         .map(topic -> topic.name())
                         .collect(Collectors.joining(", "));
         return names.isEmpty()
-                ? Trouble.NONE
-                : new Trouble(
+                ? Warning.NONE
+                : new Warning(
                         say("%s leaderless", names),
                         say("internal topic leaderless"),
                         say(
@@ -226,8 +234,8 @@ public record ClusterStatus(
                                 names));
     }
 
-    private static Trouble missing(Map<String, String> topics) {
-        return Trouble.of(
+    private static Warning missing(Map<String, String> topics) {
+        return Warning.of(
                 topics.size(),
                 say("%s {topic|topics} missing", NumberFormats.grouped(topics.size())),
                 english("%s missing"),

@@ -1,7 +1,6 @@
 package dev.vitrine.ui.model;
 
 import dev.vitrine.model.projection.finding.Finding;
-import dev.vitrine.model.projection.finding.Trouble;
 import dev.vitrine.model.projection.news.Headline;
 import dev.vitrine.model.projection.news.News;
 import dev.vitrine.model.projection.snapshot.ChangeEffect;
@@ -16,15 +15,7 @@ public final class NewsLessons {
         News news = headline.news();
 
         if (finding != null) {
-            // A harm that many causes have is taught by the lesson of its next lesser harm.
-            Trouble trouble = finding.trouble();
-            return trouble == null
-                    ? finding.kind().lesson()
-                    : trouble.all()
-                            .map(each -> each.kind().lesson())
-                            .filter(each -> !each.isEmpty())
-                            .findFirst()
-                            .orElse("");
+            return finding.lesson();
         }
         if (news == null) {
             return "";

@@ -3,13 +3,13 @@ package dev.vitrine.ui.model;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.model.projection.fold.TopicsFold;
-import dev.vitrine.model.projection.snapshot.Majority;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.NodeState;
 import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.model.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.model.projection.snapshot.Snapshot.Severity;
+import dev.vitrine.model.projection.wait.Majority;
 import dev.vitrine.picture.shapes.NumberFormats;
 import dev.vitrine.picture.words.Detail;
 import dev.vitrine.picture.words.FaultLabel;

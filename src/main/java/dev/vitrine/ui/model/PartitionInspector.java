@@ -3,13 +3,13 @@ package dev.vitrine.ui.model;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.model.projection.fold.SettingsFold;
-import dev.vitrine.model.projection.snapshot.Majority;
 import dev.vitrine.model.projection.snapshot.PartitionPast;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.model.projection.snapshot.Snapshot.Range;
 import dev.vitrine.model.projection.snapshot.Snapshot.Severity;
+import dev.vitrine.model.projection.wait.Majority;
 import dev.vitrine.picture.shapes.NumberFormats;
 import dev.vitrine.picture.words.Detail;
 

@@ -8,8 +8,8 @@ import dev.vitrine.lesson.PuzzleVerdict;
 import dev.vitrine.model.projection.finding.Finding;
 import dev.vitrine.model.projection.finding.FindingsFeed;
 import dev.vitrine.model.projection.finding.Trouble;
+import dev.vitrine.model.projection.snapshot.Cause;
 import dev.vitrine.model.projection.snapshot.Snapshot;
-import dev.vitrine.model.projection.wait.Cause;
 import dev.vitrine.run.player.replay.PuzzleAttempt;
 
 import javafx.beans.Observable;

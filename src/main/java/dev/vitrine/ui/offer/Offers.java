@@ -11,10 +11,10 @@ import dev.vitrine.model.fault.Fault;
 import dev.vitrine.model.fault.LinkEnd;
 import dev.vitrine.model.fault.Route;
 import dev.vitrine.model.projection.snapshot.FrameTraffic.Held;
-import dev.vitrine.model.projection.snapshot.Majority;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.MemberView;
 import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.model.projection.wait.Majority;
 import dev.vitrine.picture.words.FrameText;
 import dev.vitrine.run.LiveRun;
 import dev.vitrine.ui.offer.Offer.Choice;
@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 /// @param run has the settings of Vitrine's clients; null while no running cluster is shown
 public record Offers(Snapshot now, @Nullable LiveRun run) {
     /// How long a write to a slow disk takes, unless the user chooses another time.
-    public static final int SLOW_DISK_MS = 50;
+    public static final int SLOW_DISK_MS = 1_000;
 
     public List<Offer> of(Subject thing) {
         List<Offer> all = new ArrayList<>(now.isWatched() ? ofWatched(thing) : own(thing));

@@ -3,6 +3,7 @@ package dev.vitrine.ui.web;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.model.projection.cause.CauseChain;
+import dev.vitrine.model.projection.news.Headline;
 import dev.vitrine.model.projection.news.News;
 import dev.vitrine.model.projection.news.NewsFeed;
 import dev.vitrine.model.projection.snapshot.ClusterChange;
@@ -33,6 +34,9 @@ final class RunMarks {
     private final long fromMs;
     private final NewsFeed feed = new NewsFeed();
 
+    /// The number of the newest change in the news so far.
+    private long markedSeq = -1;
+
     /// By what they are about.
     private final Map<Object, Mark> marks = new LinkedHashMap<>();
 
@@ -59,7 +63,9 @@ final class RunMarks {
                                         causes(changes, beginning(each, changes))));
             }
         }
-        News news = News.latest(feed.of(now)).orElse(null);
+        List<News> fresh = feed.of(now).stream().filter(each -> each.seq() > markedSeq).toList();
+        markedSeq = fresh.stream().mapToLong(News::seq).max().orElse(markedSeq);
+        News news = Headline.among(now, fresh, List.of()).map(Headline::news).orElse(null);
         if (news != null && news.atMs() >= fromMs) {
             // A later state may know more of the same change.
             List<ClusterChange> causes = causes(changes, CauseChain.find(changes, news.seq()));

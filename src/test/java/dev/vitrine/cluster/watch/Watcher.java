@@ -44,7 +44,7 @@ public final class Watcher implements AutoCloseable {
         now.activity().forEach(each -> said.add(each.text()));
         Findings.of(now)
                 .all()
-                .forEach(each -> said.add((each.evidence() + " " + each.advice()).strip()));
+                .forEach(each -> said.add((each.evidence() + " " + each.details()).strip()));
         return now;
     }
 

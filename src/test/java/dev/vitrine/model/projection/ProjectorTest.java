@@ -9,7 +9,6 @@ import dev.vitrine.engine.event.Reason;
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.model.projection.snapshot.FrameTraffic;
 import dev.vitrine.model.projection.snapshot.GroupState;
-import dev.vitrine.model.projection.snapshot.Majority;
 import dev.vitrine.model.projection.snapshot.QuorumStatus;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
@@ -23,6 +22,7 @@ import dev.vitrine.model.projection.snapshot.Snapshot.TopicView;
 import dev.vitrine.model.projection.snapshot.SnapshotLimits;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.model.projection.snapshot.Timeline;
+import dev.vitrine.model.projection.wait.Majority;
 
 import org.junit.jupiter.api.Test;
 

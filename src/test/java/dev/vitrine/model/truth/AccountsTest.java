@@ -15,6 +15,7 @@ import dev.vitrine.model.projection.account.Library;
 import dev.vitrine.model.projection.snapshot.ClientAccount;
 import dev.vitrine.model.projection.snapshot.ClientAccount.Count;
 import dev.vitrine.model.projection.snapshot.Snapshot;
+import dev.vitrine.model.projection.snapshot.Tally;
 
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -101,7 +102,7 @@ final class AccountsTest {
         ClientAccount account = now.usage().accounts().of(CONSUMER).orElseThrow();
         assertThat(
                         Stream.concat(
-                                producer.written().values().stream(),
+                                producer.written().values().stream().map(Tally::stored),
                                 Stream.of(Count.FETCHED, Count.COMMITS).map(account::count)))
                 .isEqualTo(known.stream().filter(each -> each > 0).toList());
         assertThat(Stream.of(producer, account).map(Library::of)).containsOnly(library);

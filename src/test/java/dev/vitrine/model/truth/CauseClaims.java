@@ -190,7 +190,14 @@ final class CauseClaims {
                 "cause",
                 "(?:.*: )?@ gets no answer from (?:its coordinator, )?broker #",
                 (it, truth) ->
-                        truth.isCut(LinkEnd.ofClient(it.word(1)), it.number(2))
+                        truth.links()
+                                        .isHeld(
+                                                0,
+                                                LinkEnd.ofClient(it.word(1)),
+                                                LinkEnd.of(it.number(2)),
+                                                false,
+                                                true)
+                                || truth.isCut(LinkEnd.ofClient(it.word(1)), it.number(2))
                                 || truth.links()
                                                 .drop(
                                                         0,

@@ -24,7 +24,12 @@ final class ClientDetailClaims {
                 (it, truth) -> near(truth.produced(it.client()).sent(), it.number(1)));
         claims.add(
                 "client",
-                "(?:Acknowledged:|Unconfirmed:|has written) #",
+                "Acknowledged: #",
+                (it, truth) ->
+                        Math.abs(truth.produced(it.client()).acknowledged() - it.number(1)) <= 1);
+        claims.add(
+                "client",
+                "(?:Stored:|Unconfirmed:|has written) #",
                 (it, truth) -> SignClaims.hasWritten(it.client(), it.number(1), truth));
         claims.add(
                 "client",
@@ -303,7 +308,7 @@ final class ClientDetailClaims {
                 (it, truth) -> truth.hasSetting(it.client(), it.word(1), it.word(2)));
         claims.skip(
                 "client",
-                "(?:Software|client.id|idempotence|keys|rate|commit|protocol|processing|[a-z.]+\\.ms)(?::"
+                "(?:Software|client.id|idempotence|keys|rate|commit|protocol|processing|group.instance.id|[a-z.]+\\.ms)(?::"
                     + " |=).*|(?:client )?@(?:, @)*",
                 "it repeats a name or a setting as the client gave it");
     }

@@ -185,9 +185,14 @@ final class ClusterDetailClaims {
                                                                 == it.numberOrNone(4)));
         claims.add(
                 "inspector OfNode",
-                "Clock: # s; ahead",
+                "Clock: # (s|h); (ahead|behind)",
                 (it, truth) ->
-                        truth.faults.contains(new Fault.Skew(it.node(), it.number(1) * 1_000L)));
+                        truth.faults.contains(
+                                new Fault.Skew(
+                                        it.node(),
+                                        it.number(1)
+                                                * (it.word(2).equals("s") ? 1_000L : 3_600_000L)
+                                                * (it.word(3).equals("ahead") ? 1 : -1))));
         claims.add(
                 "inspector OfNode",
                 "Disk: full.*",

@@ -4,6 +4,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -72,6 +73,9 @@ final class JavaMistakes implements AutoCloseable {
             case "seek" -> seekToEnd();
             case "huge" -> tooLargeForTheClient();
             case "chosen" -> choosePartition();
+            case "partial" -> commitOnePartition();
+            case "loop" -> seekBack();
+            case "once" -> pollOnce();
             case "rare" -> commitRarely();
             case "rejoin" -> rejoin();
             case "range" -> outOfRange();
@@ -160,6 +164,56 @@ final class JavaMistakes implements AutoCloseable {
         for (int i = 0; i < 60; i++) {
             shop.send(new ProducerRecord<>(name, isWrong ? 0 : i % 3, "key" + i, "tea")).get();
         }
+    }
+
+    private void commitOnePartition() throws Exception {
+        grow();
+        sendToAll();
+        var shop = producer("each");
+        for (int i = 0; i < 3; i++) {
+            shop.send(new ProducerRecord<>(name, i, null, "tea")).get();
+        }
+        var cook = consumer("enable.auto.commit", "false");
+        for (int got = 0; got < 11; ) {
+            got += cook.poll(POLL).count();
+        }
+        if (isWrong) {
+            cook.commitSync(Map.of(first, new OffsetAndMetadata(cook.position(first))));
+        } else {
+            cook.commitSync();
+        }
+        polling.add(cook);
+    }
+
+    /// Its work fails at one record. The corrected program tries twice, and goes on.
+    private void seekBack() {
+        send(producer("shop"), 10, 5);
+        var cook = consumer("enable.auto.commit", "false");
+        read(cook);
+        cook.seek(first, 5);
+        read(cook);
+        work =
+                () -> {
+                    if (isWrong) {
+                        cook.seek(first, 5);
+                        read(cook);
+                    } else {
+                        cook.poll(POLL);
+                        cook.commitSync();
+                    }
+                };
+    }
+
+    private void pollOnce() {
+        send(producer("shop"), 10, 5);
+        var cook = consumer("enable.auto.commit", "false", "max.poll.records", "1");
+        for (int i = 0; i < (isWrong ? 1 : 10); i++) {
+            read(cook);
+        }
+        if (!isWrong) {
+            cook.commitSync();
+        }
+        cook.close(CloseOptions.timeout(Duration.ofMillis(100)));
     }
 
     private void commitRarely() {

@@ -5,8 +5,8 @@ import dev.vitrine.model.projection.finding.Findings;
 import dev.vitrine.model.projection.finding.Trouble;
 import dev.vitrine.model.projection.news.News;
 import dev.vitrine.model.projection.news.NewsFeed;
+import dev.vitrine.model.projection.snapshot.Cause;
 import dev.vitrine.model.projection.snapshot.Subject;
-import dev.vitrine.model.projection.wait.Cause;
 import dev.vitrine.model.truth.SeenRun.Moment;
 
 import java.util.ArrayList;
@@ -54,6 +54,7 @@ final class Judge {
     final Set<String> kindsMet = new TreeSet<>();
     private final Screen screen;
     private final Map<String, Integer> falseLooks = new HashMap<>();
+    private final Map<String, Integer> differentLooks = new HashMap<>();
     private final LastingHarms harms = new LastingHarms();
     private final OtherWay otherWay = new OtherWay();
     private final EpisodeWitness episodes = new EpisodeWitness();
@@ -75,6 +76,8 @@ final class Judge {
         last = now;
         checkSound(now);
         checkComplete(now);
+        checkTallies(now);
+        checkGuesses(now);
         episodes.take(now.events(), now.truth().history);
         episodes.objections(now.shown()).forEach(what -> object("phase", what, now.truth()));
         episodes.unexplained(now.shown())
@@ -170,6 +173,24 @@ final class Judge {
         falseLooks.keySet().retainAll(wrong);
     }
 
+    private void checkTallies(Moment now) {
+        Map<String, String> differences =
+                now.truth().history.tallies.differences(now.shown(), now.truth());
+        differentLooks.keySet().retainAll(differences.keySet());
+        differences.forEach((key, what) -> {
+            if (differentLooks.merge(key, 1, Integer::sum) == 2 * FALSE_LOOKS) {
+                object("tally " + key, what, now.truth());
+            }
+        });
+    }
+
+    /// A guess belongs in *Why?*.
+    private void checkGuesses(Moment now) {
+        if (screen.sentence().contains(", or ")) {
+            object("guess", "the sentence guesses: " + screen.sentence(), now.truth());
+        }
+    }
+
     private void checkComplete(Moment now) {
         harms.look(now.shown(), screen.firstLine(), now.truth())
                 .forEach((key, what) -> object(key, what, now.truth()));
@@ -185,6 +206,9 @@ final class Judge {
                         && cause.kind() == Cause.Kind.CLIENT_SLOW
                         && cause.subjects().getFirst() instanceof Subject.OfClient(String slow)
                         && truth.running().contains(slow))
+                || (cause != null
+                        && cause.kind() == Cause.Kind.HOT_KEY
+                        && !truth.running().isEmpty())
                 || problem.kind() == Finding.Kind.COMMIT_BEYOND_END
                 || (problem.kind() == Finding.Kind.TOO_FEW_IN_SYNC
                         && truth.history.has(

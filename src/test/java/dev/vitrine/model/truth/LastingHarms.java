@@ -25,8 +25,8 @@ final class LastingHarms {
     private enum Rank {
         LOST(" lost \\d+ records? "),
         STUCK(
-                "records? of \\S+ (is|are) stuck|cannot store| still writes to |Kafka deleted|"
-                        + " skipped | gave up on |Broker \\d+ (refused|answered) "),
+                "records? of \\S+ (is|are) stuck|cannot store|gets no acknowledgement| still writes"
+                    + " to |Kafka deleted| skipped | gave up on |Broker \\d+ (refused|answered) "),
         NO_LEADER("Nobody (leads|stores|can choose)|No working broker leads"),
         UNREAD(
                 "gets no records|cannot commit|have to wait|replicas of .* in sync|waits at"

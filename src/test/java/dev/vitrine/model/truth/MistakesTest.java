@@ -8,6 +8,7 @@ import dev.vitrine.classroom.exercise.ExamplePrograms;
 import dev.vitrine.cluster.live.Cluster;
 import dev.vitrine.cluster.live.ClusterConfig;
 import dev.vitrine.cluster.live.EventHub;
+import dev.vitrine.model.projection.finding.Advice;
 import dev.vitrine.model.projection.finding.Finding;
 import dev.vitrine.model.projection.finding.FindingLines;
 import dev.vitrine.model.projection.finding.Findings;
@@ -77,6 +78,9 @@ final class MistakesTest {
             huge     LEFT_WITHOUT_SENDING failed inside the client
             chosen   HOT_PARTITION        the program chooses the partition
             last     COMMITS_ONE_BEHIND   has not finished it
+            partial  UNCOMMITTED          not committed any offset of .*-1 and .*-2
+            loop     FETCH_LOOP           offset 5 .* again and again
+            once     NEVER_COMMITTED      in a loop
             rare     NEVER_COMMITTED      off or rare
             rejoin   REJOINS              max.poll.interval.ms
             range    JUMPED               offset 2.*jumped to 6.*retention.ms.*auto.offset.reset
@@ -86,6 +90,18 @@ final class MistakesTest {
             rights   DENIED               the right Write
             quota    THROTTLED            quota of 2000 bytes a second.*producer_byte_rate = 2000
             """;
+
+    /// The advice that a program gets, and that its corrected twin follows.
+    static final Map<String, Advice> FOLLOWED =
+            Map.of(
+                    "typo",
+                    Advice.CORRECT_NAME,
+                    "hashes",
+                    Advice.SAME_PARTITIONER,
+                    "partial",
+                    Advice.COMMIT_EACH_PARTITION,
+                    "once",
+                    Advice.POLL_IN_LOOP);
 
     private record Mistake(String program, Finding.Kind kind, Pattern words) {}
 
@@ -242,6 +258,8 @@ final class MistakesTest {
         return of(mistake.program + "-wrong")
                 .anyMatch(each ->
                         each.kind() == mistake.kind
+                                && Stream.ofNullable(FOLLOWED.get(mistake.program))
+                                        .allMatch(each.hints().advice()::contains)
                                 && mistake.words.matcher(FindingLines.of(each)).find());
     }
 }

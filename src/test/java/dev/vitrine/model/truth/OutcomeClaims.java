@@ -103,6 +103,12 @@ final class OutcomeClaims {
                                 && it.numbers(2).stream()
                                         .allMatch(node -> truth.is(node, NodeStatus.State.DOWN)));
         claims.add(
+                "outcome",
+                "@ has its partitions again without a rebalance, .*",
+                (it, truth) ->
+                        truth.plan(it.word(1)).settings().containsKey("group.instance.id")
+                                && !truth.isRebalancing(it.group()));
+        claims.add(
                 KIND,
                 "@ runs again(?:, now with (?:acks=(\\w+))?.*)?",
                 (it, truth) ->

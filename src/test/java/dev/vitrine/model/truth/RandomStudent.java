@@ -172,6 +172,8 @@ final class RandomStudent {
                         "drop PRODUCE clients->%s",
                         "fail PRODUCE clients->%s NOT_ENOUGH_REPLICAS 3",
                         "slow-disk %s 5",
+                        "hold PRODUCE %s->clients",
+                        "skew %s -5000",
                         "full-disk %s",
                         "corrupt %s orders-0",
                         "skew %s 2000")
@@ -244,7 +246,10 @@ final class RandomStudent {
                         .formatted(
                                 name,
                                 topic,
-                                any("['Ann']", "['Ann','Ben','Cem','Dora','Eva']"),
+                                any(
+                                        "['Ann']",
+                                        "['Ann','Ben','Cem','Dora','Eva']",
+                                        "['Ann','Ann','Ben','Ann','Ann']"),
                                 kind));
         return starts.get(name);
     }

@@ -22,6 +22,11 @@ import java.util.regex.Pattern;
 
 /// What controllers, coordinators and clients have reported, kept without the folds.
 final class RawHistory {
+    final TallyWitness tallies = new TallyWitness();
+
+    /// The faults that were in effect at any look.
+    final Set<Fault> earlierFaults = new HashSet<>();
+
     /// @param what such as `2 leads orders-0`
     record Fact(long atMs, String what) {}
 

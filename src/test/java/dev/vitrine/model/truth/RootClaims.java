@@ -4,7 +4,12 @@ import static dev.vitrine.cluster.live.NodeStatus.State.DOWN;
 import static dev.vitrine.cluster.live.NodeStatus.State.PAUSED;
 
 import dev.vitrine.engine.event.TransactionState;
+import dev.vitrine.model.fault.Fault;
+import dev.vitrine.model.fault.FaultCause;
+import dev.vitrine.model.fault.LinkEnd;
 import dev.vitrine.support.text.Message;
+
+import java.util.List;
 
 /// When the cause that a trouble names is so.
 final class RootClaims {
@@ -17,16 +22,88 @@ final class RootClaims {
     static void addTo(Claims claims) {
         ofStates(claims);
         ofPast(claims);
+        ofEnded(claims);
         claims.add(
                 KIND,
                 ".*",
                 (it, truth) ->
                         truth.faults.stream()
-                                .anyMatch(each ->
-                                        each.description(node -> Message.of("broker %s", node))
-                                                .sentence()
-                                                .toString()
-                                                .equals(it.word(0))));
+                                        .map(RootClaims::words)
+                                        .anyMatch(each -> each.text().toString().equals(it.word(0)))
+                                || truth.history.earlierFaults.stream()
+                                        .map(RootClaims::words)
+                                        .anyMatch(
+                                                each -> each.past().toString().equals(it.word(0))));
+    }
+
+    private static FaultCause words(Fault fault) {
+        return fault.asCause(node -> Message.of("broker %s", node));
+    }
+
+    /// A harm keeps a cause that has ended.
+    private static void ofEnded(Claims claims) {
+        String nodes = NODES.replace("is|are", "was|were");
+        claims.add(
+                KIND,
+                nodes + "down",
+                (it, truth) ->
+                        it.numbers(1).stream()
+                                .allMatch(node ->
+                                        truth.history.has(node + " (killed|stopped|failed)")));
+        claims.add(
+                KIND,
+                nodes + "paused",
+                (it, truth) ->
+                        it.numbers(1).stream()
+                                .allMatch(node -> truth.history.has(node + " paused")));
+        claims.add(
+                KIND,
+                nodes + "cut off",
+                (it, truth) ->
+                        it.numbers(1).stream()
+                                .allMatch(node ->
+                                        truth.history.earlierFaults.stream()
+                                                .anyMatch(each ->
+                                                        each instanceof Fault.Cut cut
+                                                                && List.of(cut.from(), cut.to())
+                                                                        .contains(
+                                                                                LinkEnd.of(
+                                                                                        node)))));
+        claims.add(
+                KIND,
+                "@ was paused",
+                (it, truth) -> truth.history.has("did pauseClient " + it.word(1)));
+        claims.add(
+                KIND,
+                "@ (?:was gone|had crashed|had failed)",
+                (it, truth) -> truth.history.has(it.word(1) + " (killed|stopped|failed)"));
+        claims.add(
+                KIND,
+                "@ held up a rebalance",
+                (it, truth) -> truth.history.has(it.word(1) + " joined .*"));
+        claims.add(
+                KIND,
+                "the transaction of @ was still open",
+                (it, truth) -> truth.history.transactions.containsKey(it.word(1)));
+        claims.add(
+                KIND,
+                "no member had heard of the new partitions of @",
+                (it, truth) -> truth.history.has(it.word(1) + "-\\d+ added"));
+        claims.add(
+                KIND,
+                "the clock of broker # was set back",
+                (it, truth) ->
+                        truth.history.count("fault the clock of broker " + it.word(1) + " .*", 0)
+                                > 1);
+        claims.add(
+                KIND,
+                "a batch of @ was damaged on the disk of broker #",
+                (it, truth) ->
+                        truth.history.has(
+                                "fault the newest batch of "
+                                        + it.word(1)
+                                        + " is damaged on the disk of broker "
+                                        + it.word(2)));
     }
 
     private static void ofStates(Claims claims) {
@@ -53,16 +130,55 @@ final class RootClaims {
                         truth.hasOrphan(it.word(1)) || !truth.running().contains(it.word(1)));
         claims.add(
                 KIND,
-                "@ (has crashed|has failed|was stopped)",
+                "@ (has crashed|has failed)",
                 (it, truth) ->
                         !truth.running().contains(it.word(1))
                                 && truth.history.has(
                                         it.word(1)
-                                                + switch (it.word(2)) {
-                                                    case "has crashed" -> " killed";
-                                                    case "has failed" -> " failed";
-                                                    default -> " stopped";
-                                                }));
+                                                + (it.word(2).equals("has crashed")
+                                                        ? " killed"
+                                                        : " failed")));
+        claims.add(
+                KIND, "@ was stopped", (it, truth) -> truth.history.has(it.word(1) + " stopped"));
+        claims.add(
+                KIND,
+                "most records ha(?:ve|d) the (?:same key|key @)",
+                (it, truth) ->
+                        truth.history.started.stream()
+                                .map(truth.sent::of)
+                                .anyMatch(sent ->
+                                        sent.stream()
+                                                .anyMatch(each ->
+                                                        each.key() != null
+                                                                && (it.word(1) == null
+                                                                        || it.word(1)
+                                                                                .equals(each.key()))
+                                                                && 3L
+                                                                                * sent.stream()
+                                                                                        .filter(
+                                                                                                other ->
+                                                                                                        each.key()
+                                                                                                                .equals(
+                                                                                                                        other
+                                                                                                                                .key()))
+                                                                                        .count()
+                                                                        > sent.size())));
+        claims.add(
+                KIND,
+                "@ has started with the same transactional.id, @",
+                (it, truth) ->
+                        truth.history.has(
+                                "did startProducer name "
+                                        + it.word(1)
+                                        + " .*transactional.?[iI]d "
+                                        + it.word(2)
+                                        + ".*"));
+        claims.add(
+                KIND,
+                "its transaction took longer than .*",
+                (it, truth) ->
+                        truth.history.has(
+                                it.client() + " got (PRODUCER_FENCED|INVALID_PRODUCER_EPOCH)"));
         claims.add(
                 KIND,
                 "@ holds up a rebalance",
@@ -70,7 +186,7 @@ final class RootClaims {
                         truth.isRebalancing(it.group()) && truth.running().contains(it.word(1)));
         claims.add(
                 KIND,
-                "@ needs # ms for each record",
+                "@ need(?:s|ed) # ms for each record",
                 (it, truth) ->
                         truth.history.has(
                                 "did startConsumer name "
@@ -123,8 +239,7 @@ final class RootClaims {
                         it.word(2).equals(truth.history.setting(it.word(1), "max.message.bytes")));
         claims.skip(
                 KIND,
-                "a newer producer has its transactional.id, .*|topic @ has cleanup.policy=compact,"
-                        + " .*",
+                "topic @ has cleanup.policy=compact, .*",
                 "RefusalsTest checks the reasons of refusals");
     }
 
@@ -168,7 +283,7 @@ final class RootClaims {
         claims.add(
                 KIND,
                 "no acknowledgement came",
-                (it, truth) -> truth.produced(it.client()).failed() > 0);
+                (it, truth) -> truth.produced(it.client()).failed() > 0 || truth.hadTrouble());
         claims.add(
                 KIND,
                 "they were too old",
@@ -191,6 +306,10 @@ final class RootClaims {
                 "@ had not committed them",
                 (it, truth) -> truth.consumed(it.word(1)).records() > 0);
         claims.add(KIND, "the log has them twice", (_, truth) -> truth.history.troubledAtMs > 0);
+        claims.add(
+                KIND,
+                "it read with read_uncommitted",
+                (_, truth) -> truth.history.has("did startConsumer (?!.*read_committed).*"));
         claims.add(
                 KIND,
                 "it reads with read_uncommitted",

@@ -127,6 +127,74 @@ final class SavedLessonsTest {
                 .toList();
     }
 
+    private static LessonFromSession saved(String script) throws InterruptedException {
+        try (FreePlay play = new FreePlay()) {
+            for (String line : script.lines().toList()) {
+                if (line.endsWith(" s")) {
+                    play.after(1_000 * Long.parseLong(line.replace(" s", "")));
+                } else {
+                    assertThat(play.act(line).join()).as("%s", play.log).isTrue();
+                }
+            }
+            return play.asLesson();
+        }
+    }
+
+    @Test
+    void aStepSaysWhyAStaticMemberCausesNoRebalance() throws IOException, InterruptedException {
+        String cook2 =
+                "{'startConsumer':{'name':'cook2','topics':['orders'],'group':'kitchen','settings':{'group.instance.id':'pod-2','session.timeout.ms':'45000'}}}";
+        Lesson lesson =
+                written(
+                        saved(
+"""
+{'createTopic':{'name':'orders','partitions':3}}
+{'startProducer':{'name':'shop','topic':'orders','keys':['Ann','Ben','Gil'],'recordsPerSecond':1}}
+{'startConsumer':{'name':'cook1','topics':['orders'],'group':'kitchen'}}
+3 s
+%1$s
+6 s
+{'crashClient':'cook2'}
+6 s
+%1$s
+6 s
+"""
+                                        .formatted(cook2)),
+                        "static");
+        List<Step> last = lesson.allSteps().reversed().subList(0, 2);
+        assertThat(last.getLast().explanation())
+                .contains("keeps its place, so there is no rebalance");
+        assertThat(last.getFirst().explanation()).contains("without a rebalance");
+        assertThat(last)
+                .allMatch(step ->
+                        step.expectations().stream()
+                                .anyMatch(each ->
+                                        each.text()
+                                                .equals("The group kitchen has not rebalanced.")));
+        assertHolds(lesson);
+    }
+
+    /// The lesson does not repeat the program from outside.
+    @Test
+    void aLagThatEndsTheOtherWayGetsARemark() throws InterruptedException {
+        assertThat(
+                        saved(
+"""
+{'createTopic':{'name':'orders','partitions':1}}
+{'startConsumer':{'name':'cook1','topics':['orders'],'group':'kitchen'}}
+{'sendRecord':{'topic':'orders','value':'tea'}}
+3 s
+{'startProducer':{'name':'my-shop','topic':'orders','recordsPerSecond':3}}
+{'pauseClient':'cook1'}
+8 s
+""")
+                                .remarks())
+                .anyMatch(each ->
+                        each.matches(
+                                ".* ends with another lag of kitchen: \\d+ for you, and 0 in the"
+                                        + " lesson."));
+    }
+
     @Test
     void aConsumerThatJoinsGetsRecordsAndTheSameBrokersLead()
             throws IOException, InterruptedException {

@@ -12,6 +12,7 @@ import dev.vitrine.cluster.workload.ledger.RecordFate;
 import dev.vitrine.cluster.workload.ledger.RecordId;
 import dev.vitrine.engine.event.Event;
 import dev.vitrine.engine.event.TopicPartition;
+import dev.vitrine.model.fault.Fault;
 import dev.vitrine.model.projection.Projector;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.picture.scene.ReceivedRecords;
@@ -68,12 +69,14 @@ final class SeenRun implements LogPort, ReceivedRecords {
                     history.take(entry);
                     sent.take(entry);
                 });
+        look.faults().stream().map(Fault::parse).forEach(history.earlierFaults::add);
         page = ledger.page();
         clients = look.clients();
         logs.putAll(look.logs());
         logs.values().removeIf(Objects::isNull);
         Witness truth = new Witness(look, logs, history, sent);
         sent.searchIn(truth);
+        history.tallies.take(fresh, truth);
         if (!look.faults().isEmpty() || !truth.nodes().stream().allMatch(truth::works)) {
             history.troubledAtMs = look.nowMs();
         }

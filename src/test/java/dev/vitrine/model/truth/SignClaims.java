@@ -574,7 +574,7 @@ final class SignClaims {
                         || !truth.history.has("fault .*|.* (killed|stopped|paused|failed)");
         return isExact
                 ? Math.abs(truth.produced(client).acknowledged() - records) <= 1
-                : records <= truth.history.answered.getOrDefault(client, 0L);
+                : truth.history.tallies.mayHaveStored(client, records);
     }
 
     /// A consumer fetches ahead of its work, and again after a rebalance.

@@ -11,9 +11,84 @@ final class Situations {
     /// `-Dsituations=lost.*` chooses some by their names.
     static Stream<Arguments> chosen() {
         String names = System.getProperty("situations", ".*");
-        return Stream.of(all(), shapes(), outcomes(), causes(), films())
+        return Stream.of(
+                        all(),
+                        shapes(),
+                        outcomes(),
+                        causes(),
+                        films(),
+                        AdviceTest.scripts(),
+                        keptCauses())
                 .flatMap(each -> each)
                 .filter(each -> each.get()[0].toString().matches(names));
+    }
+
+    /// A harm keeps the cause that it had, and the chain goes on to the setting or the key.
+    private static Stream<Arguments> keptCauses() {
+        return Stream.of(
+                Arguments.of(
+                        "kept-paused-cooks",
+"""
+{'createTopic':{'name':'orders','replicas':[[1,2,3],[2,3,1]],'settings':{'segment.ms':'1000'}}}
+{'configure':{'allBrokers':true,'setting':'log.retention.check.interval.ms','value':'1000'}}
+{'startConsumer':{'name':'cook1','topics':['orders'],'group':'kitchen'}}
+{'startConsumer':{'name':'cook2','topics':['orders'],'group':'kitchen'}}
+{'startProducer':{'name':'shop','topic':'orders'}}
+{'send':{'producer':'shop','records':1,'partition':0}}
+{'send':{'producer':'shop','records':1,'partition':1}}
+8 s
+{'pauseClient':'cook1'}
+{'pauseClient':'cook2'}
+2 s
+{'send':{'producer':'shop','records':1,'partition':0}}
+{'send':{'producer':'shop','records':1,'partition':1}}
+2 s
+{'send':{'producer':'shop','records':7,'partition':0}}
+{'send':{'producer':'shop','records':4,'partition':1}}
+{'configure':{'topic':'orders','setting':'retention.ms','value':'2000'}}
+? Kafka deleted [4578] records that kitchen had not read, because cook[12] is paused.*
+3 s
+{'resumeClient':'cook1'}
+{'resumeClient':'cook2'}
+! cook1 was paused
+! cook2 was paused
+? Kafka deleted [4578] records that kitchen had not read, because cook[12] was paused.*
+"""),
+                Arguments.of(
+                        "kept-one-replica",
+"""
+{'createTopic':{'name':'orders','replicas':[[3]]}}
+{'sendRecord':{'topic':'orders','value':'tea'}}
+kill 3
+? Nobody leads orders-0, because broker 3 is down. The partition has only one replica, .*
+wipe 3
+? .* The disk of broker 3 was wiped, so the records are gone.
+"""),
+                Arguments.of(
+                        "kept-fenced",
+"""
+{'createTopic':{'name':'orders','replicas':[[1,2,3]]}}
+{'startProducer':{'name':'shop','topic':'orders','transactionalId':'till'}}
+{'beginTransaction':'shop'}
+{'send':{'producer':'shop','records':1}}
+2 s
+{'startProducer':{'name':'other','topic':'orders','transactionalId':'till'}}
+2 s
+{'send':{'producer':'shop','records':1}}
+? .*, because other has started with the same transactional.id, till.*
+"""),
+                Arguments.of(
+                        "kept-static-member",
+"""
+{'createTopic':{'name':'orders','replicas':[[1,2,3]]}}
+{'startProducer':{'name':'shop','topic':'orders'}}
+{'startConsumer':{'name':'cook','topics':['orders'],'group':'kitchen','settings':{'group.instance.id':'pod','session.timeout.ms':'45000'}}}
+? cook joined .*
+{'crashClient':'cook'}
+? .* keeps its place, so there is no rebalance.
+{'startConsumer':{'name':'cook','topics':['orders'],'group':'kitchen','settings':{'group.instance.id':'pod','session.timeout.ms':'45000'}}}
+? cook has its partitions again without a rebalance, .*
+"""));
     }
 
     /// A third member joins a group of each protocol. `EpisodeFilmTest` films the stored runs.
@@ -118,7 +193,7 @@ cut 3 any
 ? .*
 cut 2 1
 cut 2 3
-? shop lost .*, because broker 2 is cut off. Broker 2 no longer leads.*
+? shop lost .*, because broker 2 is cut off. Broker [13] took over, .*
 ! thinks it is the leader
 ! ([2-9][0-9]|[0-9]{3}) lost, unnoticed
 heal
@@ -168,7 +243,7 @@ cut 2 1
 cut 2 3
 ? .* to my-shop, because broker 2 is cut off.*acks=1.*
 heal
-? The log has lost .* to my-shop, because broker [13] took over before it had copied them.*
+? The log has lost .* to my-shop, because broker 2 was cut off.*
 """),
                 Arguments.of(
                         "lag",
@@ -373,7 +448,7 @@ restart 2
 {'send':{'producer':'shop','records':4,'partition':0}}
 ? 4 records of shop are stuck, because broker 1 is cut off.*
 > shop kill
-? shop gave up on 4 records, because no acknowledgement came.*
+? shop gave up on 4 records, because broker 1 is cut off.*
 """),
                 outcome(
                         "commit-first",

@@ -4,8 +4,8 @@ import static dev.vitrine.cluster.live.NodeStatus.State.DOWN;
 
 import dev.vitrine.engine.event.Event;
 import dev.vitrine.model.projection.finding.Trouble;
+import dev.vitrine.model.projection.snapshot.Cause;
 import dev.vitrine.model.projection.snapshot.Subject;
-import dev.vitrine.model.projection.wait.Cause;
 
 import java.util.HashMap;
 import java.util.HashSet;
@@ -144,6 +144,19 @@ final class TroubleClaims {
                                         new Statement(RootClaims.KIND, it.word(1), List.of()),
                                         truth)
                                 .isEmpty());
+        claims.add(
+                "finding MACHINE_FAULT",
+                "A machine has a fault: (.*)",
+                (it, truth) ->
+                        claims.objection(
+                                        new Statement(RootClaims.KIND, it.word(1), List.of()),
+                                        truth)
+                                .isEmpty());
+        for (String kind : List.of("FETCH_LOOP", "UNCOMMITTED")) {
+            claims.exempt.put(
+                    "finding " + kind,
+                    "the random student does not cause it; a program of MistakesTest does");
+        }
         claims.exempt.put("finding EARLIER_HARM", "it is checked as the kind of its trouble");
     }
 
@@ -188,6 +201,10 @@ final class TroubleClaims {
                 "@ gave up on # records?",
                 (it, truth) -> it.number(2) <= truth.produced(it.word(1)).failed());
         claims.add(
+                "finding STORED_TWICE",
+                "@ has stored # duplicates? in @",
+                (it, truth) -> it.number(2) <= truth.history.tallies.duplicates(it.word(1)));
+        claims.add(
                 "finding STUCK",
                 "# records? of @ (?:is|are) stuck",
                 (it, truth) -> it.number(1) <= truth.sent.pending(it.word(2)).size());
@@ -213,7 +230,7 @@ final class TroubleClaims {
         }
         claims.add(
                 "finding CANNOT_WRITE",
-                "@ cannot store records(?: in .*)?",
+                "@ (?:cannot store|gets no acknowledgement for) records(?: in .*)?",
                 (it, truth) ->
                         truth.history.requests.keySet().stream()
                                         .anyMatch(each -> each.startsWith(it.word(1) + " "))
@@ -347,12 +364,29 @@ final class TroubleClaims {
                 (it, truth) -> truth.history.has(it.client() + " got " + it.word(1)));
         claims.add(
                 STEP,
-                "Broker # no longer leads, .*",
+                "Broker # took over, and .*",
                 (it, truth) ->
                         it.statement().partitions().stream()
-                                        .anyMatch(
-                                                id -> truth.partition(id).leader() != it.number(1))
-                                && truth.works(it.number(1)));
+                                .anyMatch(id ->
+                                        truth.history.has(it.word(1) + " took " + id + "( .*)?")));
+        claims.add(
+                STEP,
+                "The disk of broker # was wiped, .*",
+                (it, truth) ->
+                        truth.history.has(
+                                "fault the disk of broker " + it.word(1) + " is wiped.*"));
+        claims.add(
+                STEP,
+                "They all go to @, .*",
+                (it, truth) -> truth.history.partitions.containsKey(it.word(1)));
+        claims.add(
+                STEP,
+                "@ lost its session before .*",
+                (it, truth) -> truth.history.has(it.word(1) + " left .*"));
+        claims.add(
+                STEP,
+                "A topic gets default.replication.factor=1 .*",
+                (it, truth) -> truth.partition(it.partition()).replicas().size() == 1);
         claims.add(
                 STEP,
                 "With acks=1 .*",
@@ -360,7 +394,7 @@ final class TroubleClaims {
                         truth.history.has("did startProducer name " + it.client() + " .*acks 1.*"));
         claims.add(
                 STEP,
-                "The partition has only one replica, .*",
+                "(?:The|Each) partition has only one replica, .*",
                 (it, truth) -> truth.partition(it.partition()).replicas().size() == 1);
         claims.add(
                 STEP,
@@ -384,8 +418,8 @@ final class TroubleClaims {
                                                                         "read_committed"))));
         claims.skip(
                 STEP,
-                "(The group waits for it|In # s the logs grew|With earlier ones,|The reason:|#"
-                        + " records? ha(s|ve) no reader) .*",
+                "(The group waits for it|In # s the logs grew|With earlier ones,|With those of"
+                        + " other causes,|The reason:|# records? ha(s|ve) no reader) .*",
                 "tests of the findings have these numbers");
         claims.skip(
                 STEP,

@@ -7,11 +7,16 @@ import static dev.vitrine.model.truth.Judge.LOOK_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.Sweep;
+import dev.vitrine.model.projection.finding.Advice;
 import dev.vitrine.model.projection.finding.Finding;
+import dev.vitrine.model.projection.finding.FindingLines;
 import dev.vitrine.model.projection.finding.Findings;
 import dev.vitrine.model.projection.finding.Trouble;
 import dev.vitrine.model.projection.news.Headline;
 import dev.vitrine.model.projection.news.NewsFeed;
+import dev.vitrine.model.projection.snapshot.RecordTotals;
+import dev.vitrine.model.projection.snapshot.Snapshot;
+import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.model.truth.Judge.Expectation;
 import dev.vitrine.model.truth.Judge.Expected;
 import dev.vitrine.model.truth.SeenRun.Moment;
@@ -39,7 +44,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /// A student does random things in free play, and a witness checks what the window says.
 /// `-Dseeds=100..299` chooses the seeds. These runs are live; [StoredTruthTest] judges stored ones.
@@ -111,12 +118,26 @@ final class TruthTest {
 
     /// A line of a script is an action, `> THING OFFER`, a time such as `9 s`, `button TEXT`, `?
     /// FORM` or `! FORM`. The sentence below the stage must take the form after `?`, and any
-    /// statement the one after `!`.
+    /// statement the one after `!`. `= ADVICE` waits for a finding with that advice, and `follow`
+    /// presses its button. `mark` notes how many records it has harmed, and `helped` waits until
+    /// the finding has gone or, after `mark`, checks that it has harmed no more.
     @ParameterizedTest
     @MethodSource("dev.vitrine.model.truth.Situations#chosen")
     void knownSituationsAreExplained(String name, String script) throws IOException {
+        Finding advised = null;
+        long harmed = -1;
         for (String line : script.lines().toList()) {
-            if (line.startsWith("? ") || line.startsWith("! ")) {
+            if (line.startsWith("= ")) {
+                advised = awaitAdvice(Advice.valueOf(line.substring(2)));
+            } else if (line.equals("follow")) {
+                follow(advised);
+            } else if (line.equals("mark")) {
+                harmed = harmed(advised);
+            } else if (line.equals("helped") && harmed >= 0) {
+                assertThat(harmed(advised)).as("%s", play.log).isPositive().isEqualTo(harmed);
+            } else if (line.equals("helped")) {
+                awaitEnd(advised);
+            } else if (line.startsWith("? ") || line.startsWith("! ")) {
                 await(
                         new Expectation(
                                 line.startsWith("?") ? Expected.SENTENCE : Expected.STATEMENT,
@@ -142,6 +163,77 @@ final class TruthTest {
         await(new Expectation(Expected.ALL_LOSSES, ""));
         watch(FALSE_LOOKS * LOOK_MS);
         report(name);
+    }
+
+    private List<Finding> findings(Snapshot now) {
+        Findings all = Findings.of(now);
+        return Stream.concat(
+                        all.all().stream(),
+                        now.nodes().stream()
+                                .flatMap(each -> all.about(new Subject.OfNode(each.id())).stream()))
+                .toList();
+    }
+
+    private List<Finding> awaitFindings(String what, Predicate<List<Finding>> areSo) {
+        long endNanos = System.nanoTime() + REAL_WAIT_MAX.toNanos();
+        long endMs = play.nowMs() + QUIET_MS_MAX;
+        List<Finding> found;
+        do {
+            found = findings(watch(0).shown());
+        } while (!areSo.test(found) && (play.nowMs() < endMs || System.nanoTime() - endNanos < 0));
+        assertThat(areSo.test(found))
+                .as(
+                        "%s, but: %s%n%s",
+                        what, found.stream().map(FindingLines::of).toList(), play.log)
+                .isTrue();
+        return found;
+    }
+
+    private Finding awaitAdvice(Advice advice) {
+        Predicate<Finding> gives = each -> each.hints().advice().contains(advice);
+        return awaitFindings("the advice " + advice, all -> all.stream().anyMatch(gives)).stream()
+                .filter(gives)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private void follow(Finding advised) {
+        Snapshot now = watch(0).shown();
+        CompletableFuture<Boolean> effect =
+                play.press(
+                        Remedy.of(Headline.of(advised), Findings.of(now), play.offers(now))
+                                .orElseThrow()
+                                .offer());
+        do {
+            watch(0);
+        } while (!effect.isDone());
+    }
+
+    /// The finding must stay away, and not only pause while a client restarts.
+    private void awaitEnd(Finding advised) {
+        int[] looks = {0};
+        awaitFindings(
+                "the end of " + advised.evidence(),
+                all -> {
+                    looks[0] =
+                            all.stream()
+                                            .anyMatch(each ->
+                                                    each.kind() == advised.kind()
+                                                            && each.about().equals(advised.about()))
+                                    ? 0
+                                    : looks[0] + 1;
+                    return looks[0] > BUTTON_LOOKS_MAX;
+                });
+    }
+
+    private long harmed(Finding advised) {
+        Snapshot now = watch(0).shown();
+        return switch (advised.kind()) {
+            case RECORDS_LOST -> watch(0).truth().sent.everMissing(_ -> true);
+            case STORED_TWICE -> now.diagnostics().totals().of(RecordTotals.Kind.STORED_AGAIN);
+            case READ_ABORTED -> now.diagnostics().totals().of(RecordTotals.Kind.READ_ABORTED);
+            default -> throw new IllegalArgumentException("no count for " + advised.kind());
+        };
     }
 
     @Test

@@ -276,8 +276,12 @@ class StageLevelsTest {
                             .map(Shape.Translucent.class::cast)
                             .filter(each ->
                                     each.shapes().stream().anyMatch(Shape.Label.class::isInstance))
+                            .map(Shape.Translucent::opacity)
+                            .distinct()
                             .count();
-            assertThat(translucent).isLessThanOrEqualTo(1);
+            assertThat(translucent)
+                    .as("the texts of one level fade together")
+                    .isLessThanOrEqualTo(1);
         }
     }
 

@@ -71,7 +71,7 @@ final class WindowModelTest {
                         "orders",
                         new Reason.TopicRejected("INVALID_REPLICATION_FACTOR", "too few brokers")));
 
-        ClusterStatus.Trouble missing = ClusterStatus.of(projector.snapshot()).offline();
+        ClusterStatus.Warning missing = ClusterStatus.of(projector.snapshot()).offline();
         assertThat(missing.text()).isEqualTo("1 topic missing");
         assertThat(missing.meaning())
                 .isEqualTo(

@@ -4,11 +4,14 @@ import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.model.projection.snapshot.ClientAccount;
 import dev.vitrine.model.projection.snapshot.ClientAccount.Count;
 import dev.vitrine.model.projection.snapshot.Snapshot;
+import dev.vitrine.model.projection.snapshot.Tally;
 import dev.vitrine.support.text.Message;
 
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The lines of an account on what a client has fetched and committed.
@@ -18,21 +21,11 @@ record ConsumerLines(Snapshot now, ClientAccount account) {
 
     List<AccountLine> all() {
         List<AccountLine> lines = new ArrayList<>();
-        account.fetched().entrySet().stream()
-                .filter(each -> each.getValue().repeats() > 0)
-                .max(Comparator.comparingLong(each -> each.getValue().repeats()))
-                .ifPresent(each ->
-                        lines.add(
-                                AccountLine.of(
-                                        true,
-                                        Message.of(
-                                                "It went back in %s %s {time|times}, last to offset"
-                                                        + " %s, and fetched records again.",
-                                                each.getKey(),
-                                                each.getValue().repeats(),
-                                                each.getValue().repeatedFrom()),
-                                        "commit()",
-                                        "seek()")));
+        account.tallies().keySet().stream()
+                .filter(id -> fetchedAgain(id) > 0)
+                .max(Comparator.comparingLong(this::fetchedAgain))
+                .flatMap(this::wentBack)
+                .ifPresent(lines::add);
         if (!account.subscribed().isEmpty()) {
             lines.add(subscription());
         }
@@ -50,6 +43,24 @@ record ConsumerLines(Snapshot now, ClientAccount account) {
             lines.add(commits());
         }
         return lines;
+    }
+
+    private long fetchedAgain(TopicPartition id) {
+        return account.tallies().getOrDefault(id, Tally.NOTHING).fetchedAgain();
+    }
+
+    private Optional<AccountLine> wentBack(TopicPartition id) {
+        return Optional.ofNullable(account.tallies().get(id))
+                .map(Tally::repeats)
+                .map(repeats ->
+                        AccountLine.of(
+                                true,
+                                Message.of(
+                                        "It went back in %s %s {time|times}, last to offset %s, and"
+                                                + " fetched records again.",
+                                        id, repeats.times(), repeats.offset()),
+                                "commit()",
+                                "seek()"));
     }
 
     private AccountLine subscription() {
@@ -94,12 +105,18 @@ record ConsumerLines(Snapshot now, ClientAccount account) {
                                         "Its first and its next offset: %s.",
                                         AccountLine.listed(
                                                 account.fetched().entrySet().stream()
-                                                        .map(each ->
-                                                                each.getKey()
-                                                                        + " "
-                                                                        + each.getValue().first()
-                                                                        + " -> "
-                                                                        + each.getValue().next())
+                                                        .flatMap(each ->
+                                                                Stream.ofNullable(
+                                                                                each.getValue()
+                                                                                        .reads())
+                                                                        .map(reads ->
+                                                                                each.getKey()
+                                                                                        + " "
+                                                                                        + reads
+                                                                                                .first()
+                                                                                        + " -> "
+                                                                                        + reads
+                                                                                                .next()))
                                                         .toList()))),
                 account.count(Count.ASSIGNMENTS) == 0 ? "assign()" : "poll()",
                 "auto.offset.reset");
@@ -135,13 +152,14 @@ record ConsumerLines(Snapshot now, ClientAccount account) {
         long commits = account.count(Count.COMMITS);
         long records = account.count(Count.FETCHED);
         List<String> offsets =
-                account.values("group.id").stream()
-                        .flatMap(name -> Stream.ofNullable(now.group(name)))
-                        .flatMap(group -> group.lags().stream())
-                        .filter(lag ->
-                                lag.committed() != Snapshot.Lag.UNKNOWN
-                                        && account.fetched().containsKey(lag.id()))
-                        .map(lag -> lag.id() + " " + lag.committed())
+                account.tallies().entrySet().stream()
+                        .filter(each -> each.getValue().committed() != Tally.NO_COMMIT)
+                        .map(each -> each.getKey() + " " + each.getValue().committed())
+                        .toList();
+        List<TopicPartition> lacking =
+                account.tallies().entrySet().stream()
+                        .filter(each -> each.getValue().lacksCommit())
+                        .map(Map.Entry::getKey)
                         .toList();
         Message habit =
                 commits == 0
@@ -153,13 +171,17 @@ record ConsumerLines(Snapshot now, ClientAccount account) {
                                         commits,
                                         account.count(Count.COMMIT_SPAN_MS) / (commits - 1));
         return AccountLine.of(
-                records > 0 && (offsets.isEmpty() || (commits >= HABIT_MIN && commits == records)),
+                records > 0 && (!lacking.isEmpty() || (commits >= HABIT_MIN && commits == records)),
                 AccountLine.sentences(
                         habit,
                         offsets.isEmpty()
                                 ? Message.EMPTY
                                 : Message.of(
-                                        "The committed offsets: %s.", AccountLine.listed(offsets))),
+                                        "The committed offsets: %s.", AccountLine.listed(offsets)),
+                        offsets.isEmpty() || lacking.isEmpty()
+                                ? Message.EMPTY
+                                : Message.of(
+                                        "There is no commit for %s.", AccountLine.listed(lacking))),
                 "enable.auto.commit",
                 "commit()");
     }

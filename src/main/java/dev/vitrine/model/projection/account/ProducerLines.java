@@ -4,6 +4,7 @@ import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.model.projection.snapshot.ClientAccount;
 import dev.vitrine.model.projection.snapshot.ClientAccount.Count;
 import dev.vitrine.model.projection.snapshot.Snapshot;
+import dev.vitrine.model.projection.snapshot.Tally;
 import dev.vitrine.support.text.Message;
 
 import java.util.ArrayList;
@@ -31,13 +32,26 @@ record ProducerLines(Snapshot now, ClientAccount account) {
                                     account.count(Count.PRODUCER_ID_REQUESTS)),
                             "enable.idempotence"));
         }
+        long again = account.tallies().values().stream().mapToLong(Tally::storedAgain).sum();
+        if (again > 0) {
+            lines.add(
+                    AccountLine.of(
+                            true,
+                            Message.of(
+                                    "It sent batches again that were stored already. That made %s"
+                                            + " {duplicate|duplicates}.",
+                                    again),
+                            "enable.idempotence",
+                            "request.timeout.ms"));
+        }
         if (account.count(Count.PRODUCE_REQUESTS) > 0) {
             lines.add(requests());
         }
         if (!account.written().isEmpty()) {
             lines.add(places());
         }
-        if (account.count(Count.AGES) > 0) {
+        // A batch that is sent again has its old timestamps.
+        if (account.count(Count.AGES) > 0 && again == 0) {
             lines.add(age());
         }
         if (!account.values("transactional.id").isEmpty()) {
@@ -130,7 +144,7 @@ record ProducerLines(Snapshot now, ClientAccount account) {
                                                 .map(each ->
                                                         each.getKey()
                                                                 + " ("
-                                                                + each.getValue()
+                                                                + each.getValue().stored()
                                                                 + ")")
                                                 .toList())),
                         keys == 0

@@ -10,6 +10,7 @@ import dev.vitrine.model.projection.snapshot.GroupState;
 import dev.vitrine.model.projection.snapshot.GroupStep;
 import dev.vitrine.model.projection.snapshot.Obstacles;
 import dev.vitrine.model.projection.snapshot.Obstacles.LinkFault;
+import dev.vitrine.model.projection.snapshot.Obstacles.MachineFault;
 import dev.vitrine.model.projection.snapshot.RequestApi;
 import dev.vitrine.model.projection.snapshot.SnapshotLimits;
 import dev.vitrine.model.projection.snapshot.Throttling;
@@ -21,13 +22,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Follows the faults of links that are in effect, and the members that wait in a rebalance.
+/// Follows the faults of links and machines that are in effect, and the members that wait in a
+/// rebalance.
 final class ObstaclesFold implements Copyable {
     /// How long the card of a client shows an injected error.
     private static final long INJECTED_KEPT_MS = 10_000;
 
     private final SettingsFold settings;
     private final List<LinkFault> faults = new ArrayList<>();
+    private final List<MachineFault> ofMachines = new ArrayList<>();
     private final Map<String, Integer> joining = new TreeMap<>();
     private final Map<String, Event.ResponseSent> injected = new TreeMap<>();
     private Obstacles view = Obstacles.NONE;
@@ -38,6 +41,9 @@ final class ObstaclesFold implements Copyable {
 
     /// @param change the number of the fault's change
     void fault(Event.FaultInjected e, long change) {
+        if (FaultText.read(e.words()) instanceof Fault.OfMachine fault) {
+            ofMachine(fault, change, e.atMs());
+        }
         if (!(FaultText.read(e.words()) instanceof Fault.OfLinks fault)
                 || (faults.size() >= Links.FAULTS_MAX && fault.end() != null)) {
             return;
@@ -50,6 +56,24 @@ final class ObstaclesFold implements Copyable {
         faults.removeIf(each -> !after.contains(each.fault()));
         if (after.contains(fault) && !links.faults().contains(fault)) {
             faults.add(new LinkFault(fault, change, e.atMs()));
+        }
+    }
+
+    private void ofMachine(Fault.OfMachine fault, long change, long atMs) {
+        long jumpMs = fault instanceof Fault.Skew skew ? skew.ms() : 0;
+        for (MachineFault each : List.copyOf(ofMachines)) {
+            if (each.fault().node() == fault.node()
+                    && (fault.ends(each.fault())
+                            || (fault instanceof Fault.Wipe
+                                    && each.fault() instanceof Fault.Corrupt))) {
+                ofMachines.remove(each);
+                if (each.fault() instanceof Fault.Skew before) {
+                    jumpMs += Math.min(0, each.jumpMs() + atMs - each.sinceMs()) - before.ms();
+                }
+            }
+        }
+        if (fault.end() != null || fault instanceof Fault.Corrupt || jumpMs < 0) {
+            ofMachines.add(new MachineFault(fault, change, atMs, jumpMs));
         }
     }
 
@@ -82,11 +106,17 @@ final class ObstaclesFold implements Copyable {
 
     void nodeEnded(int node) {
         joining.values().removeIf(each -> each == node);
+        ofMachines.removeIf(each -> each.fault().node() == node && each.fault().end() == null);
+        ofMachines.replaceAll(each ->
+                each.fault().node() == node
+                        ? new MachineFault(each.fault(), each.change(), each.sinceMs(), 0)
+                        : each);
     }
 
     Obstacles view(Timeouts timeouts, Throttling throttling) {
         String minInSync = settings.ofBrokers(SettingsFold.MIN_INSYNC_REPLICAS, "1");
         if (!view.linkFaults().equals(faults)
+                || !view.machineFaults().equals(ofMachines)
                 || !view.joining().equals(joining)
                 || !view.injected().equals(injected)
                 || !view.throttling().equals(throttling)
@@ -95,6 +125,7 @@ final class ObstaclesFold implements Copyable {
             view =
                     new Obstacles(
                             List.copyOf(faults),
+                            List.copyOf(ofMachines),
                             Collections.unmodifiableMap(new TreeMap<>(joining)),
                             minInSync,
                             timeouts,

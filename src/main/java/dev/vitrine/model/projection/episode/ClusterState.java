@@ -7,10 +7,10 @@ import dev.vitrine.model.projection.fold.GroupsFold;
 import dev.vitrine.model.projection.fold.NodesFold;
 import dev.vitrine.model.projection.fold.TopicsFold;
 import dev.vitrine.model.projection.snapshot.Copyable;
-import dev.vitrine.model.projection.snapshot.Majority;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.model.projection.wait.Majority;
 
 import java.util.List;
 import java.util.Set;

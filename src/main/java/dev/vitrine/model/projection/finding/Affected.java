@@ -1,10 +1,11 @@
 package dev.vitrine.model.projection.finding;
 
 import dev.vitrine.model.projection.finding.Finding.Kind;
+import dev.vitrine.model.projection.snapshot.Cause;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.model.projection.snapshot.Subject;
-import dev.vitrine.model.projection.wait.Cause;
+import dev.vitrine.model.projection.wait.Causes;
 import dev.vitrine.model.projection.wait.NameLists;
 import dev.vitrine.model.projection.wait.PartitionWaits;
 import dev.vitrine.model.projection.wait.Wait;
@@ -35,7 +36,7 @@ record Affected(List<PartitionView> partitions, @Nullable Cause cause, List<Wait
             List<Wait> its = List.copyOf(reasons.apply(partition));
             if (!its.isEmpty()) {
                 byCause.computeIfAbsent(
-                                Cause.in(now, its),
+                                Causes.in(now, its),
                                 cause -> new Affected(new ArrayList<>(), cause.orElse(null), its))
                         .partitions
                         .add(partition);

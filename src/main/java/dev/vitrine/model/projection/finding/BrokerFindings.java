@@ -1,21 +1,21 @@
 package dev.vitrine.model.projection.finding;
 
-import dev.vitrine.model.fault.Fault;
+import dev.vitrine.model.projection.account.Library;
 import dev.vitrine.model.projection.finding.Finding.Kind;
-import dev.vitrine.model.projection.snapshot.Obstacles.LinkFault;
+import dev.vitrine.model.projection.snapshot.Cause;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.NodeState;
 import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.model.projection.snapshot.Subject;
-import dev.vitrine.model.projection.wait.Cause;
+import dev.vitrine.model.projection.wait.Causes;
 import dev.vitrine.support.text.Message;
 
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Finds faults of the network, and running brokers that have no work.
+/// Finds faults of the network and of machines, and running brokers that have no work.
 ///
 /// @param troubles a fault that is the cause of one needs no finding of its own
 record BrokerFindings(Snapshot now, List<Trouble> troubles) {
@@ -28,11 +28,7 @@ record BrokerFindings(Snapshot now, List<Trouble> troubles) {
                                         && (node.state() == NodeState.RUNNING
                                                 || node.state() == NodeState.PAUSED))
                         .flatMap(node -> of(node, partitions).stream()),
-                // An injected error may be used up. Its answers count as refusals.
-                faults().stream()
-                        .filter(each -> !(each.fault() instanceof Fault.Fail))
-                        .map(each -> Cause.ofFault(now, each))
-                        .distinct()
+                Causes.inEffect(now)
                         .filter(cause ->
                                 troubles.stream()
                                         .flatMap(each -> Stream.ofNullable(each.cause()))
@@ -40,17 +36,20 @@ record BrokerFindings(Snapshot now, List<Trouble> troubles) {
                         .map(BrokerFindings::of));
     }
 
-    private List<LinkFault> faults() {
-        return now.diagnostics().obstacles().linkFaults();
-    }
-
     private static Finding of(Cause fault) {
-        return Finding.of(
-                        Kind.LINK_FAULT,
-                        fault.sinceMs(),
-                        Message.of("The network has a fault: %s.", fault.text()))
-                .alsoAbout(fault.subjects().stream())
-                .alsoAbout(Stream.of(new Subject.OfCluster()));
+        boolean isOfMachine = fault.kind() == Cause.Kind.MACHINE_FAULT;
+        Finding found =
+                Finding.of(
+                                isOfMachine ? Kind.MACHINE_FAULT : Kind.LINK_FAULT,
+                                fault.sinceMs(),
+                                Message.of(
+                                        isOfMachine
+                                                ? "A machine has a fault: %s."
+                                                : "The network has a fault: %s.",
+                                        fault.text()))
+                        .alsoAbout(fault.subjects().stream())
+                        .alsoAbout(Stream.of(new Subject.OfCluster()));
+        return fault.repairs().isEmpty() ? found : found.advising(Advice.REPAIR, Library.OTHER);
     }
 
     private Optional<Finding> of(NodeView node, List<PartitionView> partitions) {
@@ -71,9 +70,8 @@ record BrokerFindings(Snapshot now, List<Trouble> troubles) {
                                     about)
                             .decidedBy(
                                     "kafka-reassign-partitions",
-                                    Message.of(
-                                            "Kafka does not move replicas by itself. Reassign a"
-                                                    + " partition, or create a topic.")));
+                                    Message.of("Kafka does not move replicas by itself."))
+                            .advising(Advice.REASSIGN, Library.OTHER));
         }
         List<PartitionView> preferred =
                 partitions.stream()
@@ -98,7 +96,8 @@ record BrokerFindings(Snapshot now, List<Trouble> troubles) {
                                         Message.of(
                                                 "It leads after a preferred election."
                                                         + " kafka-leader-election starts one at"
-                                                        + " once.")));
+                                                        + " once."))
+                                .advising(Advice.LEAD_AGAIN, Library.OTHER));
     }
 
     /// A paused broker reads no request, so nothing else shows that a program waits for it.

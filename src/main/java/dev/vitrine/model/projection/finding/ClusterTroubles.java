@@ -2,13 +2,14 @@ package dev.vitrine.model.projection.finding;
 
 import dev.vitrine.model.projection.finding.Finding.Kind;
 import dev.vitrine.model.projection.fold.SettingsFold;
-import dev.vitrine.model.projection.snapshot.Majority;
+import dev.vitrine.model.projection.snapshot.Cause;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.model.projection.snapshot.Subject;
-import dev.vitrine.model.projection.wait.Cause;
+import dev.vitrine.model.projection.wait.Causes;
+import dev.vitrine.model.projection.wait.Majority;
 import dev.vitrine.model.projection.wait.NameLists;
 import dev.vitrine.model.projection.wait.PartitionWaits;
 import dev.vitrine.model.projection.wait.Wait;
@@ -70,7 +71,7 @@ record ClusterTroubles(Snapshot now, Waits waits) {
     }
 
     private Trouble ofCluster(Kind kind, Message harm, List<Wait> reasons, Stream<Subject> others) {
-        Cause cause = Cause.in(now, reasons).orElse(null);
+        Cause cause = Causes.in(now, reasons).orElse(null);
         Stream<Subject> nodes =
                 cause == null || cause.subjects().isEmpty()
                         ? Stream.of(new Subject.OfCluster())
@@ -103,31 +104,75 @@ record ClusterTroubles(Snapshot now, Waits waits) {
 
     private Trouble leaderDown(Affected them) {
         boolean canElect = waits.nodes().noMajority().isEmpty();
-        return them.trouble(
-                        Kind.LEADER_DOWN, Message.of("No working broker leads %s", them.names(now)))
-                .explained(
+        Trouble found =
+                them.trouble(
+                        Kind.LEADER_DOWN,
+                        Message.of("No working broker leads %s", them.names(now)));
+        return hasOneReplica(them)
+                ? withOneReplica(found, them)
+                : found.explained(
                         BROKER_SESSION,
                         canElect ? Message.of("Nobody has taken over yet.") : Message.EMPTY);
     }
 
     private Trouble noLeader(Affected them) {
+        Trouble found =
+                them.trouble(Kind.NO_LEADER, Message.of("Nobody leads %s", them.names(now)));
+        if (hasOneReplica(them)) {
+            return withOneReplica(found, them);
+        }
         List<Integer> complete = PartitionWaits.candidates(them.first()).stream().sorted().toList();
+        if (!complete.isEmpty() && complete.stream().allMatch(this::isWiped)) {
+            return found.explained(
+                    "",
+                    Message.of(
+                            "No replica is sure to have all records, because a disk was wiped."));
+        }
         boolean isWaiting =
                 !complete.isEmpty()
                         && complete.stream().noneMatch(waits.nodes()::works)
+                        && complete.stream().noneMatch(this::isWiped)
                         && them.partitions().stream()
                                 .allMatch(each ->
                                         new TreeSet<>(PartitionWaits.candidates(each))
                                                 .equals(new TreeSet<>(complete)));
-        return them.trouble(Kind.NO_LEADER, Message.of("Nobody leads %s", them.names(now)))
-                .explained(
-                        "",
-                        isWaiting
+        return found.explained(
+                "",
+                isWaiting
+                        ? Message.of(
+                                "Only {2$broker|brokers} %s {2$is|are} sure to have all"
+                                        + " records.",
+                                NameLists.of(complete), complete.size())
+                        : Message.EMPTY);
+    }
+
+    private boolean isWiped(int node) {
+        return Stream.ofNullable(now.node(node)).anyMatch(each -> each.faults().wiped());
+    }
+
+    private static boolean hasOneReplica(Affected them) {
+        return them.partitions().stream().allMatch(each -> each.replicas().size() == 1);
+    }
+
+    /// The question is why the other brokers do not help.
+    private Trouble withOneReplica(Trouble found, Affected them) {
+        int node = them.first().replicas().getFirst();
+        return found.explained(
+                Trouble.REPLICATION_FACTOR,
+                Hints.sentences(
+                        Message.of(
+                                "{1$The|Each} partition has only one replica, so no other broker"
+                                        + " can take over.",
+                                them.partitions().size()),
+                        isWiped(node)
                                 ? Message.of(
-                                        "Only {2$broker|brokers} %s {2$is|are} sure to have all"
-                                                + " records.",
-                                        NameLists.of(complete), complete.size())
-                                : Message.EMPTY);
+                                        "The disk of broker %s was wiped, so the records are gone.",
+                                        node)
+                                : now.usage().number("default.replication.factor", 1) == 1
+                                        ? Message.of(
+                                                "A topic gets default.replication.factor=1 unless"
+                                                        + " it asks for more.")
+                                        : Message.EMPTY));
     }
 
     private Trouble followerDown(Affected them) {
@@ -201,7 +246,7 @@ record ClusterTroubles(Snapshot now, Waits waits) {
                                         Kind.NO_COORDINATOR,
                                         Message.of("The group %s cannot commit", group.name()),
                                         Stream.of(new Subject.OfGroup(group.name())))
-                                .because(Cause.in(now, reasons).orElse(null), reasons)
+                                .because(Causes.in(now, reasons).orElse(null), reasons)
                                 .explained(
                                         "", Message.of("Its coordinator cannot store offsets.")));
     }

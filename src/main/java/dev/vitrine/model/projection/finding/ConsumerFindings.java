@@ -29,6 +29,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Finds why one consumer gets nothing, only some records, or some twice.
@@ -37,7 +38,7 @@ record ConsumerFindings(Snapshot now, Waits waits, ClientActivity client) {
     private static final long IDLE_MS = 1_000;
 
     /// Longer than Kafka's default of `auto.commit.interval.ms`, so that no usual consumer counts.
-    private static final long OVERDUE_MS = 8_000;
+    static final long OVERDUE_MS = 8_000;
 
     /// A consumer fetches within this time after a rebalance.
     private static final long AFTER_REBALANCE_MS = 1_500;
@@ -50,6 +51,9 @@ record ConsumerFindings(Snapshot now, Waits waits, ClientActivity client) {
 
     /// A consumer that leaves this soon after its first records may not have seen them.
     private static final long AT_ONCE_MS = 1_000;
+
+    /// Without `--group`, Kafka's console consumer makes up such a group, and does not commit.
+    private static final Pattern MADE_UP_GROUP = Pattern.compile("console-consumer-\\d+");
 
     private static final String RESET = "auto.offset.reset";
 
@@ -138,7 +142,8 @@ record ConsumerFindings(Snapshot now, Waits waits, ClientActivity client) {
                                 Message.of(
                                         "It asked for the end of the log. %s does that, and so does"
                                                 + " a seek to the end.",
-                                        spelled(RESET + "=latest"))));
+                                        spelled(RESET + "=latest")))
+                        .advising(Advice.READ_FROM_START, library()));
     }
 
     private Optional<Finding> allCommitted() {
@@ -165,13 +170,9 @@ record ConsumerFindings(Snapshot now, Waits waits, ClientActivity client) {
                                                         + " everything in its partitions.",
                                                 client.name(), client.group()),
                                         filled)
-                                .decidedBy(
-                                        spelled("group.id"),
-                                        Message.of(
-                                                "To read again, reset the offsets, or take a new"
-                                                        + " %s with %s.",
-                                                spelled("group.id"),
-                                                spelled(RESET + "=earliest"))));
+                                .decidedBy(spelled("group.id"), Message.EMPTY)
+                                .advising(Advice.NEW_GROUP, library())
+                                .advising(Advice.READ_FROM_START, library()));
     }
 
     private boolean isAtEnd(FetchPosition reading) {
@@ -196,13 +197,18 @@ record ConsumerFindings(Snapshot now, Waits waits, ClientActivity client) {
                                         spelled(RESET),
                                         Message.of(
                                                 jump.from() < jump.to()
-                                                        ? "Old records were deleted, after"
-                                                                + " retention.ms, for their size or"
-                                                                + " on request. %s"
-                                                                + " decides where to go on."
-                                                        : "That offset was beyond the end."
-                                                                + " %s decides where to go on.",
-                                                spelled(RESET))));
+                                                        ? "Old records were deleted. %s decides"
+                                                                + " where to go on."
+                                                        : "That offset was beyond the end. %s"
+                                                                + " decides where to go on.",
+                                                spelled(RESET)))
+                                .guessing(
+                                        spelled(RESET),
+                                        jump.from() < jump.to()
+                                                ? Message.of(
+                                                        "Kafka deletes records after retention.ms,"
+                                                                + " for their size, or on request.")
+                                                : Message.EMPTY));
             }
         }
         return Optional.empty();
@@ -252,11 +258,15 @@ record ConsumerFindings(Snapshot now, Waits waits, ClientActivity client) {
                                                         member.rejoins(),
                                                         why.what()),
                                                 List.of())
-                                        .decidedBy(why.setting(), why.advice()));
+                                        .guessing(why.setting(), why.advice()));
     }
 
     private String spelled(String setting) {
-        return Library.of(now, client.name()).spell(setting);
+        return library().spell(setting);
+    }
+
+    private Library library() {
+        return Library.of(now, client.name());
     }
 
     /// Compares what it has fetched with what its group has committed. Markers and aborted records
@@ -295,7 +305,7 @@ record ConsumerFindings(Snapshot now, Waits waits, ClientActivity client) {
                                             (now.atMs() - fromMs) / 1_000),
                                     List.of(reading))
                             .pointingAt(new Finding.RecordAt(lag.id(), log.node(), lag.committed()))
-                            .decidedBy(
+                            .guessing(
                                     "",
                                     Message.of(
                                             "The record there may fail again and again, the work"
@@ -319,13 +329,14 @@ record ConsumerFindings(Snapshot now, Waits waits, ClientActivity client) {
         return card != null && card.isHere() && now.isPaused(card)
                 ? Optional.of(
                         found(
-                                Kind.PAUSED,
-                                client.fetchedAtMs(),
-                                Message.of(
-                                        "%s is paused. It keeps its partitions, and fetches"
-                                                + " nothing.",
-                                        client.name()),
-                                List.of()))
+                                        Kind.PAUSED,
+                                        client.fetchedAtMs(),
+                                        Message.of(
+                                                "%s is paused. It keeps its partitions, and fetches"
+                                                        + " nothing.",
+                                                client.name()),
+                                        List.of())
+                                .advising(Advice.RESUME_CLIENT, library()))
                 : Optional.empty();
     }
 
@@ -373,7 +384,7 @@ record ConsumerFindings(Snapshot now, Waits waits, ClientActivity client) {
                                         client.group(),
                                         (now.atMs() - lastMs) / 1_000),
                                 List.of())
-                        .decidedBy(
+                        .guessing(
                                 spelled("poll()"),
                                 Message.of(
                                         "Its program is busy, fails at one record, has paused, or"
@@ -403,6 +414,7 @@ record ConsumerFindings(Snapshot now, Waits waits, ClientActivity client) {
                 || client.firstRecordAtMs() == NEVER
                 || now.atMs() < sinceMs
                 || client.committedAtMs() != NEVER
+                || MADE_UP_GROUP.matcher(client.group()).matches()
                 || client.isInApp()
                 || !isSeenWhole()
                 || (group != null && group.lags().stream().anyMatch(this::isCommittedByOthers))) {
@@ -420,36 +432,41 @@ record ConsumerFindings(Snapshot now, Waits waits, ClientActivity client) {
                                         client.name()),
                                 List.of())
                         .decidedBy(
+                                "", Message.of("So a restart does not continue where it stopped."))
+                        .guessing(
                                 "",
                                 Message.of(
-                                        "So a restart does not continue where it stopped. It has"
-                                            + " not finished a record, it has failed, or automatic"
-                                            + " commits are off or rare (%s).",
+                                        "It has not finished a record, it has failed, or automatic"
+                                                + " commits are off or rare (%s).",
                                         spelled("enable.auto.commit"))));
     }
 
     /// A library fetches ahead, so its program may never have got these records.
     private Finding leftAtOnce(long sinceMs) {
-        Message unread =
-                Library.of(now, client.name()).polls()
-                        ? Message.of(
-                                "Its program may not have got them, because one call can return"
-                                        + " before they arrive. Call %s in a loop.",
-                                spelled("poll()"))
-                        : Message.of("Its program may have ended before it got them.");
-        Message uncommitted =
-                Message.of(
-                        "If it got them, it failed or ended before a commit (%s).",
-                        spelled("enable.auto.commit"));
-        return found(
+        Finding found =
+                found(
                         Kind.NEVER_COMMITTED,
                         sinceMs,
                         Message.of(
                                 "%s has fetched records, and left within a second of the first"
                                         + " ones.",
                                 client.name()),
-                        List.of())
-                .decidedBy("", Message.join(" ", List.of(unread, uncommitted)));
+                        List.of());
+        Finding unread =
+                library().polls()
+                        ? found.guessing(
+                                        "",
+                                        Message.of(
+                                                "Its program may not have got them, because one"
+                                                        + " call can return before they arrive."))
+                                .advising(Advice.POLL_IN_LOOP, library())
+                        : found.guessing(
+                                "", Message.of("Its program may have ended before it got them."));
+        return unread.guessing(
+                "",
+                Message.of(
+                        "If it got them, it failed or ended before a commit (%s).",
+                        spelled("enable.auto.commit")));
     }
 
     /// A transactional producer commits for its consumer.
@@ -482,12 +499,12 @@ record ConsumerFindings(Snapshot now, Waits waits, ClientActivity client) {
                                                         + " is that same offset.",
                                                 client.name(), lag.id(), lag.committed()),
                                         List.of(reading))
-                                .decidedBy(
+                                .decidedBy("", Message.of("That record comes again."))
+                                .guessing(
                                         spelled("commit()"),
                                         Message.of(
-                                                "That record comes again. The program has not"
-                                                    + " finished it, or it commits the last offset"
-                                                    + " instead of that offset + 1.")));
+                                                "The program has not finished it, or it commits the"
+                                                    + " last offset instead of that offset + 1.")));
             }
         }
         return Optional.empty();

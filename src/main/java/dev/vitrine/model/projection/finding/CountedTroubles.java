@@ -1,13 +1,14 @@
 package dev.vitrine.model.projection.finding;
 
+import dev.vitrine.model.projection.account.Library;
 import dev.vitrine.model.projection.finding.Finding.Kind;
+import dev.vitrine.model.projection.snapshot.Cause;
 import dev.vitrine.model.projection.snapshot.RecordTotals;
 import dev.vitrine.model.projection.snapshot.RecordTotals.Total;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.model.projection.snapshot.SnapshotLimits;
 import dev.vitrine.model.projection.snapshot.Subject;
-import dev.vitrine.model.projection.wait.Cause;
 import dev.vitrine.model.projection.wait.NameLists;
 import dev.vitrine.support.text.Message;
 
@@ -17,58 +18,80 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Did each group get each record once, and has a producer given up records? The answers are in the
-/// [RecordTotals].
+/// Did each group get each record once, and has a producer given up records, or stored them twice?
+/// The answers are in the [RecordTotals].
 ///
-/// @param standing the troubles of clients that go on. One of them may be the deeper cause
+/// @param standing the troubles that go on. Their causes have not ended
 record CountedTroubles(Snapshot now, List<Trouble> standing) {
     Stream<Trouble> find() {
         return now.diagnostics().totals().all().entrySet().stream()
                 .filter(each -> each.getValue().latest() > 0 && exists(each.getKey()))
                 .flatMap(each ->
-                        of(each.getKey(), each.getValue())
-                                .map(it -> counted(it, each.getValue()))
-                                .stream());
+                        each.getValue().parts().stream()
+                                .flatMap(
+                                        part -> of(each.getKey(), each.getValue(), part).stream()));
+    }
+
+    private Optional<Trouble> of(RecordTotals.Key key, Total total, RecordTotals.Part part) {
+        // On a stage that shows records late, the total may be lower than its parts.
+        long records =
+                total.parts().size() == 1
+                        ? total.latest()
+                        : Math.min(total.latest(), part.records());
+        Cause cause = part.cause();
+        return of(key, total, records, cause != null)
+                .map(it -> it.counting(records).happened(part.atMs()))
+                .map(it -> cause == null ? it : it.becauseOfEarlier(cause, standing))
+                .map(it ->
+                        records == total.records()
+                                ? it
+                                : total.parts().size() == 1
+                                        ? inAll(it, total.records())
+                                        : it.explained(
+                                                it.setting(),
+                                                Hints.sentences(
+                                                        it.step(),
+                                                        Message.of(
+                                                                "With those of other causes, that"
+                                                                        + " makes %s.",
+                                                                total.records()))));
     }
 
     /// The harms of a deleted group are gone with it.
     private boolean exists(RecordTotals.Key key) {
         return key.kind() == RecordTotals.Kind.FAILED
+                || key.kind() == RecordTotals.Kind.STORED_AGAIN
                 || now.group(key.name()) != null
                 || now.client(key.name()) != null;
     }
 
-    private static Trouble counted(Trouble found, Total total) {
-        Trouble counted = found.counting(total.latest());
-        return total.latest() < total.records() ? inAll(counted, total.records()) : counted;
-    }
-
     /// Adds the number that the score has.
     static Trouble inAll(Trouble trouble, long records) {
-        Message sum = Message.of("With earlier ones, that makes %s.", records);
         return trouble.explained(
                 trouble.setting(),
-                trouble.step().isEmpty() ? sum : Message.join(" ", List.of(trouble.step(), sum)));
+                Hints.sentences(
+                        trouble.step(), Message.of("With earlier ones, that makes %s.", records)));
     }
 
-    private Optional<Trouble> of(RecordTotals.Key key, Total total) {
+    /// @param hasCause whether a deeper cause than its way is known
+    private Optional<Trouble> of(
+            RecordTotals.Key key, Total total, long records, boolean hasCause) {
         String name = key.name();
         Message amount =
                 hasUnknownGaps(key.topic())
-                        ? Message.of("up to %s", Trouble.amount(total.latest()))
-                        : Trouble.amount(total.latest());
+                        ? Message.of("up to %s", Trouble.amount(records))
+                        : Trouble.amount(records);
         return switch (key.kind()) {
             case FAILED -> gaveUp(name, amount, total);
+            case STORED_AGAIN -> Optional.of(storedAgain(key, records, total));
             case DELETED_UNREAD ->
                     Optional.of(
-                            orDeeper(
-                                    ofReader(
-                                            Kind.DELETED_UNREAD,
-                                            Message.of(
-                                                    "Kafka deleted %s that %s had not read",
-                                                    amount, name),
-                                            key,
-                                            total)));
+                            ofReader(
+                                    Kind.DELETED_UNREAD,
+                                    Message.of(
+                                            "Kafka deleted %s that %s had not read", amount, name),
+                                    key,
+                                    total));
             case SKIPPED ->
                     Optional.of(
                             ofReader(
@@ -78,11 +101,20 @@ record CountedTroubles(Snapshot now, List<Trouble> standing) {
                                     total));
             case READ_TWICE ->
                     Optional.of(
-                            ofReader(
-                                    Kind.READ_TWICE,
-                                    Message.of("%s read %s again", name, amount),
-                                    key,
-                                    total));
+                                    ofReader(
+                                            Kind.READ_TWICE,
+                                            Message.of("%s read %s again", name, amount),
+                                            key,
+                                            total))
+                            .map(it ->
+                                    hasCause
+                                            ? it.explained(
+                                                    "",
+                                                    Message.of(
+                                                            "%s lost its session before it had"
+                                                                    + " committed them.",
+                                                            total.by()))
+                                            : it);
             case READ_ABORTED ->
                     Optional.of(
                             readAborted(
@@ -119,7 +151,7 @@ record CountedTroubles(Snapshot now, List<Trouble> standing) {
                         Kind.GAVE_UP,
                         Message.of("%s gave up on %s", producer, amount),
                         Stream.of(new Subject.OfClient(producer)));
-        return Optional.of(orDeeper(explained(found.happened(total.atMs()), total)));
+        return Optional.of(explained(found.happened(total.atMs()), total));
     }
 
     private Trouble ofReader(Kind kind, Message harm, RecordTotals.Key key, Total total) {
@@ -137,15 +169,25 @@ record CountedTroubles(Snapshot now, List<Trouble> standing) {
                 total);
     }
 
-    private Trouble orDeeper(Trouble past) {
-        return standing.stream()
-                .filter(each ->
-                        each.subjects().getFirst().equals(past.subjects().getFirst())
-                                && each.cause() != null
-                                && each.cause().sinceMs() <= past.sinceMs())
-                .findFirst()
-                .map(each -> past.because(each.cause(), each.reasons()))
-                .orElse(past);
+    private Trouble storedAgain(RecordTotals.Key key, long records, Total total) {
+        Library library = Library.of(now, key.name());
+        Trouble found =
+                Trouble.of(
+                                Kind.STORED_TWICE,
+                                Message.of(
+                                        "%s has stored %s {duplicate|duplicates} in %s",
+                                        key.name(), records, key.topic()),
+                                Stream.of(
+                                        new Subject.OfClient(key.name()),
+                                        new Subject.OfTopic(key.topic())))
+                        .happened(total.atMs());
+        return past(found, Message.of("no acknowledgement came"))
+                .explained(
+                        library.spell("enable.idempotence"),
+                        Message.of(
+                                "Its records were stored, but it did not hear that in time, and"
+                                        + " sent them again."))
+                .advising(Advice.IDEMPOTENCE, library);
     }
 
     private static Trouble explained(Trouble found, Total total) {
@@ -206,17 +248,26 @@ record CountedTroubles(Snapshot now, List<Trouble> standing) {
 
     private Trouble readAborted(Trouble found, String reader) {
         List<String> spared = spared(reader);
-        return past(found, Message.of("it reads with read_uncommitted"))
-                .explained(
+        boolean hasChanged =
+                now.usage().clients().values().stream()
+                        .anyMatch(each ->
+                                (each.group().equals(reader) || each.name().equals(reader))
+                                        && each.isReadCommitted());
+        Trouble caused =
+                past(
+                        found,
+                        Message.of(
+                                hasChanged
+                                        ? "it read with read_uncommitted"
+                                        : "it reads with read_uncommitted"));
+        return spared.isEmpty()
+                ? caused.explained("isolation.level", Message.EMPTY)
+                        .advising(Advice.READ_COMMITTED, Library.OTHER)
+                : caused.explained(
                         "isolation.level",
-                        spared.isEmpty()
-                                ? Message.of(
-                                        "A consumer with isolation.level=read_committed gets none"
-                                                + " of them.")
-                                : Message.of(
-                                        "%s did not, because {2$it reads|they read} with"
-                                                + " read_committed.",
-                                        NameLists.of(spared), spared.size()));
+                        Message.of(
+                                "%s did not, because {2$it reads|they read} with read_committed.",
+                                NameLists.of(spared), spared.size()));
     }
 
     /// The other readers of topics with aborted records that have got none of them.

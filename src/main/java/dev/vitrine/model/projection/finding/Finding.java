@@ -1,8 +1,9 @@
 package dev.vitrine.model.projection.finding;
 
 import dev.vitrine.engine.event.TopicPartition;
+import dev.vitrine.model.projection.account.Library;
+import dev.vitrine.model.projection.snapshot.Cause;
 import dev.vitrine.model.projection.snapshot.Subject;
-import dev.vitrine.model.projection.wait.Cause;
 import dev.vitrine.model.projection.wait.Wait;
 import dev.vitrine.support.text.Message;
 
@@ -15,21 +16,16 @@ import java.util.stream.Stream;
 ///
 /// @param subjects what it is about, the main one first
 /// @param evidence what was seen; its values are the names and numbers
-/// @param advice what usually decides it, or what helps; may be empty. A broker does not see the
-///   settings of a client, so this never claims a value for them
-/// @param setting the setting or call that decides it; empty for none
 /// @param sinceMs when it began to hold; 0 if that is not known
-/// @param record the one that is worth a look; null for none
+
 /// @param trouble what it says, if it says one
 public record Finding(
         Kind kind,
         List<Subject> subjects,
         Message evidence,
-        Message advice,
-        String setting,
+        Hints hints,
         long sinceMs,
         List<Wait> causes,
-        @Nullable RecordAt record,
         @Nullable Trouble trouble) {
     /// A place in the log of a node. A snapshot does not have the content.
     public record RecordAt(TopicPartition id, int node, long offset) {}
@@ -73,6 +69,9 @@ public record Finding(
         REBALANCE_LOOP(Level.PROBLEM, "rebalance"),
         LEFT_WITHOUT_SENDING(Level.PROBLEM, "batching"),
         JUMPED(Level.PROBLEM, "retention"),
+        FETCH_LOOP(Level.PROBLEM, "bad-record"),
+        STORED_TWICE(Level.PROBLEM, "numbered-batches"),
+        UNCOMMITTED(Level.REMARK, "commit-before-or-after"),
         COMMIT_BEYOND_END(Level.PROBLEM, "read-again"),
         UNREAD_SUBSCRIPTION(Level.PROBLEM, "four-cooks"),
         SAME_PARTITIONS(Level.PROBLEM, "four-cooks"),
@@ -84,6 +83,8 @@ public record Finding(
         FEWER_IN_SYNC(Level.REMARK, "kill-the-leader"),
         /// A fault of the network that harms nothing so far.
         LINK_FAULT(Level.REMARK, ""),
+        /// The same for a disk or a clock.
+        MACHINE_FAULT(Level.REMARK, ""),
         REBALANCING(Level.REMARK, "four-cooks"),
         SEEN_MOVING(Level.REMARK, "moving-partitions"),
         SIMILAR_TOPIC(Level.REMARK, "mistyped-topic"),
@@ -135,38 +136,62 @@ public record Finding(
     }
 
     static Finding of(Kind kind, long sinceMs, Message evidence, Subject... subjects) {
-        return new Finding(
-                kind,
-                List.of(subjects),
-                evidence,
-                Message.EMPTY,
-                "",
-                sinceMs,
-                List.of(),
-                null,
-                null);
+        return new Finding(kind, List.of(subjects), evidence, Hints.NONE, sinceMs, List.of(), null);
+    }
+
+    private Finding with(Hints other) {
+        return new Finding(kind, subjects, evidence, other, sinceMs, causes, trouble);
     }
 
     Finding decidedBy(String name, Message how) {
-        return new Finding(kind, subjects, evidence, how, name, sinceMs, causes, record, trouble);
+        return with(hints.explained(name, how));
+    }
+
+    /// For a finding whose cause a broker cannot see.
+    Finding guessing(String name, Message causesThatFit) {
+        return with(hints.explained(name, hints.step()).guessing(causesThatFit));
+    }
+
+    Finding advising(Advice advice, Library library) {
+        return with(hints.advising(advice, library));
     }
 
     Finding because(List<? extends Wait> why) {
-        return new Finding(
-                kind,
-                subjects,
-                evidence,
-                advice,
-                setting,
-                sinceMs,
-                List.copyOf(why),
-                record,
-                trouble);
+        return new Finding(kind, subjects, evidence, hints, sinceMs, List.copyOf(why), trouble);
     }
 
     Finding pointingAt(RecordAt place) {
-        return new Finding(
-                kind, subjects, evidence, advice, setting, sinceMs, causes, place, trouble);
+        return with(hints.pointingAt(place));
+    }
+
+    /// The second line below the stage; may be empty.
+    public Message secondLine() {
+        return hints.step();
+    }
+
+    /// The same with the guess, for *Why?*.
+    public Message details() {
+        return Hints.sentences(hints.step(), hints.guess());
+    }
+
+    public String setting() {
+        return hints.setting();
+    }
+
+    public @Nullable RecordAt record() {
+        return hints.record();
+    }
+
+    /// The id of the lesson that teaches it; empty for none. A harm that many causes have is taught
+    /// by the lesson of its next lesser harm.
+    public String lesson() {
+        return trouble == null || kind == Kind.EARLIER_HARM
+                ? kind.lesson
+                : trouble.all()
+                        .map(Trouble::lesson)
+                        .filter(each -> !each.isEmpty())
+                        .findFirst()
+                        .orElse("");
     }
 
     Finding alsoAbout(Stream<? extends Subject> others) {
@@ -174,11 +199,9 @@ public record Finding(
                 kind,
                 Stream.concat(subjects.stream(), others).distinct().toList(),
                 evidence,
-                advice,
-                setting,
+                hints,
                 sinceMs,
                 causes,
-                record,
                 trouble);
     }
 

@@ -58,7 +58,7 @@ public final class FindingLines {
         if (finding.kind() == Finding.Kind.WAITS) {
             text += because(finding.causes()) + ".";
         }
-        text += finding.advice().isEmpty() ? "" : " " + finding.advice();
+        text += finding.details().isEmpty() ? "" : " " + finding.details();
         Trouble trouble = finding.trouble();
         if (trouble != null) {
             text +=
@@ -77,10 +77,7 @@ public final class FindingLines {
                         .distinct()
                         .map(each -> " [" + each + "]")
                         .collect(Collectors.joining());
-        text +=
-                finding.kind().lesson().isEmpty()
-                        ? ""
-                        : " [lesson " + finding.kind().lesson() + "]";
+        text += finding.lesson().isEmpty() ? "" : " [lesson " + finding.lesson() + "]";
         return (finding.isProblem() ? "problem: " : "remark: ") + printable(text);
     }
 

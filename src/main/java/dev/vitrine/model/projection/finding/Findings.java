@@ -4,15 +4,14 @@ import static dev.vitrine.model.projection.wait.PartitionWaits.subject;
 
 import dev.vitrine.engine.event.ActionKind;
 import dev.vitrine.model.projection.finding.Finding.Kind;
+import dev.vitrine.model.projection.snapshot.Cause;
 import dev.vitrine.model.projection.snapshot.ChangeEffect;
 import dev.vitrine.model.projection.snapshot.ClusterChange;
-import dev.vitrine.model.projection.snapshot.Incident;
 import dev.vitrine.model.projection.snapshot.LastAction;
 import dev.vitrine.model.projection.snapshot.Observation;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.model.projection.snapshot.Subject;
-import dev.vitrine.model.projection.wait.Cause;
 import dev.vitrine.model.projection.wait.Wait;
 import dev.vitrine.model.projection.wait.Waits;
 import dev.vitrine.support.text.Message;
@@ -20,7 +19,7 @@ import dev.vitrine.support.text.Message;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Finds all that is worth saying about a snapshot. The same snapshot gives the same findings.
@@ -79,6 +78,11 @@ public final class Findings {
                                     each.cause() != null
                                             && each.cause().kind() == Cause.Kind.MEMBER_LATE;
                             case RECORDS_FAILED -> each.kind() == Kind.GAVE_UP;
+                            case NEVER_COMMITTED, COMMIT_STANDS, COMMITS_ONE_BEHIND ->
+                                    each.kind() == Kind.FETCH_LOOP;
+                            case HOT_PARTITION ->
+                                    each.cause() != null
+                                            && each.cause().kind() == Cause.Kind.HOT_KEY;
                             default -> false;
                         })
                 .anyMatch(each -> each.finding(each.kind()).concerns(finding.about()));
@@ -126,13 +130,17 @@ public final class Findings {
         return new Findings(now);
     }
 
-    /// The finding of one lasting incident of a group, without the cost of all others.
-    public static Optional<Finding> of(Snapshot now, Incident incident) {
-        GroupView group =
-                incident.about() instanceof Subject.OfGroup(String name) ? now.group(name) : null;
-        return group == null || !group.hasConsumers()
-                ? Optional.empty()
-                : Optional.of(new GroupFindings(now, group).of(incident));
+    /// Only the troubles and findings that pass a test. A harm that is left out does not hide a
+    /// lesser one of the same cause.
+    public List<Finding> only(Predicate<Finding> isWanted) {
+        List<Trouble> harms =
+                troubles.stream().filter(each -> isWanted.test(each.finding(each.kind()))).toList();
+        return harms.size() == troubles.size()
+                ? all.stream()
+                        .filter(each ->
+                                (each.trouble() != null && !now.isWatched()) || isWanted.test(each))
+                        .toList()
+                : ranked(harms, others.stream().filter(this::isSaidUnasked).filter(isWanted));
     }
 
     /// The most serious one first.

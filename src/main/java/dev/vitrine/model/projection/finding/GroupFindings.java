@@ -52,7 +52,7 @@ record GroupFindings(Snapshot now, GroupView group) {
                                         each.lasts()
                                                 && each.kind() == Incident.Kind.REBALANCE_LOOP
                                                 && each.about().equals(about()))
-                                .map(this::of),
+                                .map(this::loop),
                         group.lags().stream().flatMap(lag -> commit(lag).stream()),
                         assigners().stream(),
                         unreadSubscription().stream())
@@ -92,46 +92,41 @@ record GroupFindings(Snapshot now, GroupView group) {
         boolean areTooMany = group.members().size() > all;
         Subject client = new Subject.OfClient(member.clientId());
         Library library = Library.of(now, member.clientId());
+        if (own > 0) {
+            return Optional.of(
+                    Finding.of(
+                                    Kind.SHARES_PARTITIONS,
+                                    sinceMs,
+                                    Message.of(
+                                            "%s has %s of %s partitions. Other members of the group"
+                                                    + " %s have the rest.",
+                                            member.clientId(), own, all, group.name()),
+                                    client)
+                            .decidedBy(library.spell("group.id"), Message.EMPTY)
+                            .advising(Advice.NEW_GROUP, library));
+        }
+        Finding idle =
+                Finding.of(
+                        Kind.NO_PARTITION,
+                        sinceMs,
+                        Message.of(
+                                "%s has no partition: the group %s has %s members for %s"
+                                        + " {partition|partitions}.",
+                                member.clientId(), group.name(), group.members().size(), all),
+                        client,
+                        about());
         return Optional.of(
-                own == 0
-                        ? Finding.of(
-                                        Kind.NO_PARTITION,
-                                        sinceMs,
-                                        Message.of(
-                                                "%s has no partition: the group %s has %s members"
-                                                        + " for %s {partition|partitions}.",
-                                                member.clientId(),
-                                                group.name(),
-                                                group.members().size(),
-                                                all),
-                                        client,
-                                        about())
-                                .decidedBy(
-                                        areTooMany
-                                                ? "--partitions"
-                                                : library.spell("partition.assignment.strategy"),
-                                        !areTooMany
-                                                ? Message.of(
-                                                        "There are enough partitions. The assignor"
-                                                                + " %s gave them to other members.",
-                                                        group.assignor())
-                                                : Message.of(
-                                                        "Each partition has one reader in a group."
-                                                                + " More members need more"
-                                                                + " partitions."))
-                        : Finding.of(
-                                        Kind.SHARES_PARTITIONS,
-                                        sinceMs,
-                                        Message.of(
-                                                "%s has %s of %s partitions. Other members of the"
-                                                        + " group %s have the rest.",
-                                                member.clientId(), own, all, group.name()),
-                                        client)
-                                .decidedBy(
-                                        library.spell("group.id"),
-                                        Message.of(
-                                                "A consumer with a %s of its own gets all records.",
-                                                library.spell("group.id"))));
+                areTooMany
+                        ? idle.decidedBy(
+                                        "--partitions",
+                                        Message.of("Each partition has one reader in a group."))
+                                .advising(Advice.MORE_PARTITIONS, library)
+                        : idle.decidedBy(
+                                library.spell("partition.assignment.strategy"),
+                                Message.of(
+                                        "There are enough partitions. The assignor %s gave them to"
+                                                + " other members.",
+                                        group.assignor())));
     }
 
     private long settledMs() {
@@ -203,7 +198,7 @@ record GroupFindings(Snapshot now, GroupView group) {
                                                         && each.age().createdAtMs()
                                                                 < settledMs() - 2 * SETTLED_MS))
                         .toList();
-        sentences.add(Message.of("Give programs with different topics a group each."));
+
         return unread.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
@@ -224,26 +219,23 @@ record GroupFindings(Snapshot now, GroupView group) {
                                         Message.join(" ", sentences)));
     }
 
-    Finding of(Incident incident) {
-        long seconds = Math.round(incident.withinMs() / 1_000.0);
-        if (incident.kind() == Incident.Kind.REBALANCE_LOOP) {
-            Finding loop =
-                    Finding.of(
-                            Kind.REBALANCE_LOOP,
-                            incident.fromMs(),
-                            Message.of(
-                                    "The group %s had %s rebalances in %s s, because members"
-                                            + " dropped out and came back.",
-                                    group.name(), incident.count(), seconds),
-                            about());
-            return Departure.last(now, group.name(), _ -> true)
-                    .map(why ->
-                            loop.decidedBy(
-                                    why.setting(),
-                                    Message.of("The last one: %s. %s", why.what(), why.advice())))
-                    .orElse(loop);
-        }
-        return LagTroubles.of(group, incident).finding(Kind.LAG_GROWS);
+    private Finding loop(Incident incident) {
+        Finding loop =
+                Finding.of(
+                        Kind.REBALANCE_LOOP,
+                        incident.fromMs(),
+                        Message.of(
+                                "The group %s had %s rebalances in %s s, because members dropped"
+                                        + " out and came back.",
+                                group.name(),
+                                incident.count(),
+                                Math.round(incident.withinMs() / 1_000.0)),
+                        about());
+        return Departure.last(now, group.name(), _ -> true)
+                .map(why ->
+                        loop.decidedBy("", Message.of("The last one: %s.", why.what()))
+                                .guessing(why.setting(), why.advice()))
+                .orElse(loop);
     }
 
     private Optional<Finding> commit(Lag lag) {
@@ -269,12 +261,13 @@ record GroupFindings(Snapshot now, GroupView group) {
                                             log.logEndOffset()),
                                     about(),
                                     subject(partition))
-                            .decidedBy(
+                            .decidedBy("", Message.of("Kafka's tools show a negative lag."))
+                            .advising(Advice.RESET_OFFSETS, Library.OTHER)
+                            .guessing(
                                     "--reset-offsets",
                                     Message.of(
                                             "The commit was wrong, or the log has lost records"
-                                                + " since. Kafka's tools show a negative lag. Reset"
-                                                + " the group's offsets.")));
+                                                    + " since.")));
         }
         return partition.hasOnlyMarkersFrom(lag.committed())
                 ? Optional.of(

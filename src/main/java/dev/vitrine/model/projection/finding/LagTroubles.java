@@ -1,7 +1,9 @@
 package dev.vitrine.model.projection.finding;
 
 import dev.vitrine.engine.event.TopicPartition;
+import dev.vitrine.model.projection.account.Library;
 import dev.vitrine.model.projection.finding.Finding.Kind;
+import dev.vitrine.model.projection.snapshot.Cause;
 import dev.vitrine.model.projection.snapshot.Incident;
 import dev.vitrine.model.projection.snapshot.RecordTotals;
 import dev.vitrine.model.projection.snapshot.ShownConsumer;
@@ -12,7 +14,7 @@ import dev.vitrine.model.projection.snapshot.Snapshot.Lag;
 import dev.vitrine.model.projection.snapshot.Snapshot.MemberView;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.model.projection.snapshot.Subject;
-import dev.vitrine.model.projection.wait.Cause;
+import dev.vitrine.model.projection.snapshot.Usage;
 import dev.vitrine.support.text.Message;
 
 import java.util.List;
@@ -23,6 +25,9 @@ import java.util.stream.Stream;
 ///
 /// @param unread the troubles of readers that get nothing. They explain a lag already
 record LagTroubles(Snapshot now, List<Trouble> unread) {
+    /// With fewer records, an uneven spread is chance.
+    private static final int SPREAD_RECORDS_MIN = 20;
+
     Stream<Trouble> find() {
         return now.groups().stream()
                 .filter(GroupView::hasConsumers)
@@ -41,33 +46,87 @@ record LagTroubles(Snapshot now, List<Trouble> unread) {
                                             each.lasts()
                                                     && each.kind() == Incident.Kind.GROWING_LAG
                                                     && each.about().equals(about))
-                                    .map(each -> of(group, each));
+                                    .map(each -> of(now, group, each));
                 });
     }
 
     /// What a broker sees of a lag that has grown for long.
-    static Trouble of(GroupView group, Incident growth) {
-        return lag(group)
-                .since(growth.fromMs())
-                .explained(
-                        "",
-                        Message.join(
-                                " ",
-                                List.of(
-                                        Message.of(
-                                                "In %s s the logs grew by %s, and its commits by"
-                                                        + " %s.",
-                                                Math.round(growth.withinMs() / 1_000.0),
-                                                growth.written(),
-                                                growth.committed()),
-                                        Message.of(
-                                                growth.committed() == 0
-                                                        ? "Lag counts from the commit. It falls"
-                                                                + " only while a consumer reads and"
-                                                                + " commits."
-                                                        : "Faster consumers help. So do more"
-                                                                + " consumers, up to one for each"
-                                                                + " partition."))));
+    static Trouble of(Snapshot now, GroupView group, Incident growth) {
+        Trouble found = lag(group).since(growth.fromMs());
+        Message rates =
+                Message.of(
+                        "In %s s the logs grew by %s, and its commits by %s.",
+                        Math.round(growth.withinMs() / 1_000.0),
+                        growth.written(),
+                        growth.committed());
+        if (growth.committed() == 0) {
+            return found.explained(
+                    "",
+                    Hints.sentences(
+                            rates,
+                            Message.of(
+                                    "Lag counts from the commit. It falls only while a consumer"
+                                            + " reads and commits.")));
+        }
+        List<Lag> behind =
+                group.lags().stream()
+                        .filter(each -> each.lag() >= RecordTotals.BEHIND_MIN)
+                        .toList();
+        Optional<Trouble> ofKey =
+                behind.size() == 1
+                        ? byHotKey(now, group, behind.getFirst().id(), found)
+                        : Optional.empty();
+        return ofKey.orElseGet(() ->
+                advised(
+                        found.explained("", rates),
+                        group,
+                        behind.stream().map(Lag::memberId).distinct().count() < behind.size()));
+    }
+
+    /// @param canShare whether a member that is behind has work that another could take
+    private static Trouble advised(Trouble found, GroupView group, boolean canShare) {
+        Trouble faster = found.advising(Advice.FASTER_CONSUMER, Library.OTHER);
+        return canShare && !group.members().isEmpty()
+                ? faster.advising(Advice.MORE_CONSUMERS, Library.OTHER)
+                : faster;
+    }
+
+    /// Other keys help only if another member would get a part of their records.
+    private static Optional<Trouble> byHotKey(
+            Snapshot now, GroupView group, TopicPartition id, Trouble found) {
+        Usage.Spread spread = now.usage().spreads().get(id.topic());
+        Usage.HotKey key =
+                spread == null || spread.records() < SPREAD_RECORDS_MIN ? null : spread.hotKey();
+        if (key == null
+                || !key.id().equals(id)
+                || group.members().stream()
+                                .filter(each ->
+                                        each.assignment().stream()
+                                                .anyMatch(its -> its.topic().equals(id.topic())))
+                                .count()
+                        < 2) {
+            return Optional.empty();
+        }
+        Object name =
+                key.name().isEmpty()
+                        ? Message.of("the same key")
+                        : Message.of("the key %s", key.name());
+        Cause cause =
+                Cause.of(
+                                Cause.Kind.HOT_KEY,
+                                Message.of("most records have %s", name),
+                                "key",
+                                0,
+                                new Subject.OfPartition(id.topic(), id.partition()))
+                        .later(Message.of("most records had %s", name));
+        return Optional.of(
+                found.because(cause, List.of())
+                        .explained(
+                                "",
+                                Message.of(
+                                        "They all go to %s, and only one member reads a partition.",
+                                        id))
+                        .advising(Advice.MORE_KEYS, Library.OTHER));
     }
 
     private static Trouble lag(GroupView group) {
@@ -80,7 +139,7 @@ record LagTroubles(Snapshot now, List<Trouble> unread) {
                 .counting(group.totalLag());
     }
 
-    private Optional<Trouble> of(GroupView group, MemberView member) {
+    Optional<Trouble> of(GroupView group, MemberView member) {
         ClientView client = now.client(member.clientId());
         long lag =
                 Lag.total(
@@ -116,36 +175,49 @@ record LagTroubles(Snapshot now, List<Trouble> unread) {
                                                     + " consumer reads and commits.")));
         }
         double perSecond = member.assignment().stream().mapToDouble(this::recordsPerSecond).sum();
-        return perSecond * shown.processingMs() <= 1_000
-                ? Optional.empty()
-                : Optional.of(
-                        lag(group)
-                                .because(
-                                        Cause.of(
-                                                Cause.Kind.CLIENT_SLOW,
-                                                Message.of(
-                                                        "%s needs %s ms for each record",
-                                                        client.name(), shown.processingMs()),
-                                                "",
-                                                sinceMs,
-                                                about),
-                                        List.of())
-                                .explained(
-                                        "",
-                                        Message.of(
-                                                "Its records come faster than that. Faster"
-                                                    + " consumers help. So do more consumers, up to"
-                                                    + " one for each partition.")));
+        if (perSecond * shown.processingMs() <= 1_000) {
+            return Optional.empty();
+        }
+        List<TopicPartition> tooMuch =
+                member.assignment().stream()
+                        .filter(id -> recordsPerSecond(id) * shown.processingMs() > 1_000)
+                        .toList();
+        Cause slow =
+                Cause.of(
+                                Cause.Kind.CLIENT_SLOW,
+                                Message.of(
+                                        "%s needs %s ms for each record",
+                                        client.name(), shown.processingMs()),
+                                "",
+                                sinceMs,
+                                about)
+                        .later(
+                                Message.of(
+                                        "%s needed %s ms for each record",
+                                        client.name(), shown.processingMs()));
+        boolean canShare =
+                member.assignment().stream().filter(id -> recordsPerSecond(id) > 0).count() > 1
+                        && tooMuch.isEmpty();
+        return tooMuch.stream()
+                .flatMap(id -> byHotKey(now, group, id, lag(group).since(sinceMs)).stream())
+                .findFirst()
+                .or(() ->
+                        Optional.of(
+                                advised(
+                                        lag(group)
+                                                .because(slow, List.of())
+                                                .explained(
+                                                        "",
+                                                        Message.of(
+                                                                "Its records come faster than"
+                                                                        + " that.")),
+                                        group,
+                                        canShare)));
     }
 
     /// The part of a partition in what the app's producers send to its topic by themselves.
     private double recordsPerSecond(TopicPartition id) {
-        PartitionView partition = now.partition(id);
-        long all =
-                Stream.ofNullable(now.topic(id.topic()))
-                        .flatMap(topic -> topic.partitions().stream())
-                        .mapToLong(PartitionView::appendedRecords)
-                        .sum();
+        Usage.Spread spread = now.usage().spreads().get(id.topic());
         double rate =
                 now.clients().stream()
                         .filter(each ->
@@ -154,6 +226,17 @@ record LagTroubles(Snapshot now, List<Trouble> unread) {
                                         && each.writes().contains(id.topic()))
                         .mapToDouble(ClientView::recordsPerSecond)
                         .sum();
-        return partition == null || all == 0 ? 0 : rate * partition.appendedRecords() / all;
+        return rate * (spread == null ? shareSinceStart(id) : spread.shareOf(id));
+    }
+
+    /// With acks=0 no answer shows where the newest records went.
+    private double shareSinceStart(TopicPartition id) {
+        PartitionView partition = now.partition(id);
+        long all =
+                Stream.ofNullable(now.topic(id.topic()))
+                        .flatMap(topic -> topic.partitions().stream())
+                        .mapToLong(PartitionView::appendedRecords)
+                        .sum();
+        return partition == null || all == 0 ? 0 : (double) partition.appendedRecords() / all;
     }
 }

@@ -1,6 +1,8 @@
 package dev.vitrine.model.projection.finding;
 
+import dev.vitrine.model.projection.account.Library;
 import dev.vitrine.model.projection.finding.Finding.Kind;
+import dev.vitrine.model.projection.snapshot.Cause;
 import dev.vitrine.model.projection.snapshot.ClientActivity;
 import dev.vitrine.model.projection.snapshot.NumberedName;
 import dev.vitrine.model.projection.snapshot.RequestApi;
@@ -9,7 +11,7 @@ import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.model.projection.snapshot.Usage.Loss;
-import dev.vitrine.model.projection.wait.Cause;
+import dev.vitrine.model.projection.wait.Causes;
 import dev.vitrine.model.projection.wait.Wait;
 import dev.vitrine.model.projection.wait.Waits;
 import dev.vitrine.support.text.Message;
@@ -17,23 +19,28 @@ import dev.vitrine.support.text.Message;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Is each acknowledged record in the leader's log, and does only the leader take records?
-record LossTroubles(Snapshot now, Waits waits) {
+///
+/// @param standing the troubles that go on. Their causes have not ended
+record LossTroubles(Snapshot now, Waits waits, List<Trouble> standing) {
     /// A producer still writes if its last request is younger than this.
     private static final long WRITING_MS = 5_000;
 
     Stream<Trouble> find() {
         // With acks=all a former leader acknowledges nothing. Those records are stuck instead.
-        return Stream.concat(
+        List<Trouble> astray =
                 now.clients().stream()
                         .filter(each -> each.isHere() && !each.waitsForReplicas())
-                        .flatMap(this::astray),
+                        .flatMap(this::astray)
+                        .toList();
+        List<Trouble> goingOn = Stream.concat(astray.stream(), standing.stream()).toList();
+        return Stream.concat(
+                astray.stream(),
                 now.usage().losses().stream()
                         .filter(each -> each.records() > 0)
                         .sorted(Comparator.comparingLong(Loss::atMs))
@@ -44,14 +51,14 @@ record LossTroubles(Snapshot now, Waits waits) {
                                         Collectors.toList()))
                         .values()
                         .stream()
-                        .map(this::lost));
+                        .map(alike -> lost(alike, goingOn)));
     }
 
     private static Subject about(Loss loss) {
         return new Subject.OfPartition(loss.id().topic(), loss.id().partition());
     }
 
-    private Trouble lost(List<Loss> alike) {
+    private Trouble lost(List<Loss> alike, List<Trouble> goingOn) {
         Loss last = alike.getLast();
         long records = alike.stream().mapToLong(Loss::records).sum();
         long all =
@@ -76,37 +83,22 @@ record LossTroubles(Snapshot now, Waits waits) {
                                         Stream.of(client), alike.stream().map(LossTroubles::about)))
                         .counting(records)
                         .happened(last.atMs());
-        Trouble explained = byFormerLeader(found, last).orElseGet(() -> explained(found, last));
+        Cause cause = last.cause();
+        Trouble explained =
+                cause == null
+                        ? explained(found, last)
+                        : byFormerLeader(found.becauseOfEarlier(cause, goingOn), last);
         return all == records ? explained : CountedTroubles.inAll(explained, all);
     }
 
-    /// While a former leader has not heard of the new one, the cause of that is the deeper one.
-    private Optional<Trouble> byFormerLeader(Trouble found, Loss loss) {
-        PartitionView partition = now.partition(loss.id());
-        for (int node :
-                partition == null || loss.way() != Loss.Way.NOT_COPIED
-                        ? List.<Integer>of()
-                        : partition.replicas()) {
-            List<Wait> reasons =
-                    partition != null && now.isFormerLeader(node, partition)
-                            ? waits.nodes().noControllerFor(node)
-                            : List.of();
-            Cause cause =
-                    Cause.in(now, reasons)
-                            .filter(each -> each.sinceMs() <= loss.atMs())
-                            .orElse(null);
-            if (cause != null) {
-                Message step =
-                        Message.of("Broker %s no longer leads, and does not know that.", node);
-                return Optional.of(
-                        loss.acks().equals("1")
-                                ? found.because(cause, reasons)
-                                        .explained(
-                                                "acks", Message.join(" ", List.of(step, acksOne())))
-                                : found.because(cause, reasons).explained("", step));
-            }
-        }
-        return Optional.empty();
+    private Trouble byFormerLeader(Trouble found, Loss loss) {
+        return withAcks(
+                found.explained(
+                        "",
+                        Message.of(
+                                "Broker %s took over, and the former leader did not know that.",
+                                loss.node())),
+                loss);
     }
 
     private Trouble explained(Trouble found, Loss loss) {
@@ -143,7 +135,7 @@ record LossTroubles(Snapshot now, Waits waits) {
                         List.of());
         if (isAlone) {
             return caused.explained(
-                    "--replication-factor",
+                    Trouble.REPLICATION_FACTOR,
                     Message.of(
                             "The partition has only one replica, so no other broker had a copy."));
         }
@@ -164,15 +156,21 @@ record LossTroubles(Snapshot now, Waits waits) {
                     caused.explained(
                             "unclean.leader.election.enable",
                             Message.of("No running replica was sure to have all records."));
-            case NOT_COPIED ->
-                    loss.acks().equals("1") ? caused.explained("acks", acksOne()) : caused;
+            case NOT_COPIED -> withAcks(caused, loss);
         };
     }
 
-    private static Message acksOne() {
-        return Message.of(
-                "With acks=1 a broker answers before any other has a copy. acks=all waits for the"
-                        + " copies.");
+    private Trouble withAcks(Trouble found, Loss loss) {
+        return loss.acks().equals("1")
+                ? found.explained(
+                                "acks",
+                                Hints.sentences(
+                                        found.step(),
+                                        Message.of(
+                                                "With acks=1 a broker answers before any other has"
+                                                        + " a copy.")))
+                        .advising(Advice.ACKS_ALL, Library.of(now, loss.client()))
+                : found;
     }
 
     private Stream<Trouble> astray(ClientView client) {
@@ -198,8 +196,12 @@ record LossTroubles(Snapshot now, Waits waits) {
     }
 
     private Trouble astray(ClientView client, int node, List<PartitionView> partitions) {
-        List<Wait> reasons = waits.nodes().noControllerFor(node);
-        Affected them = new Affected(partitions, Cause.in(now, reasons).orElse(null), reasons);
+        List<Wait> reasons =
+                Stream.concat(
+                                waits.nodes().noControllerFor(node).stream(),
+                                waits.nodes().slowed(node).stream())
+                        .toList();
+        Affected them = new Affected(partitions, Causes.in(now, reasons).orElse(null), reasons);
         boolean isAcksOne = client.acks().equals("1");
         return them.trouble(
                         Kind.WRITES_TO_FORMER_LEADER,

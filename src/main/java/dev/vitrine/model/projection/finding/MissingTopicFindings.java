@@ -1,5 +1,6 @@
 package dev.vitrine.model.projection.finding;
 
+import dev.vitrine.model.projection.account.Library;
 import dev.vitrine.model.projection.finding.Finding.Kind;
 import dev.vitrine.model.projection.snapshot.ClientActivity;
 import dev.vitrine.model.projection.snapshot.ClientRole;
@@ -76,11 +77,8 @@ record MissingTopicFindings(Snapshot now) {
                                                 name,
                                                 other.name()),
                                         about)
-                                .decidedBy(
-                                        "",
-                                        Message.of(
-                                                "Check the name. Each letter counts, also its"
-                                                        + " case.")));
+                                .decidedBy("", Message.EMPTY)
+                                .advising(Advice.CORRECT_NAME, Library.OTHER));
             }
         }
         return topic != null
@@ -93,9 +91,8 @@ record MissingTopicFindings(Snapshot now) {
                                                 "%s asked for the topic %s, which does not exist.",
                                                 client.name(), name),
                                         about)
-                                .decidedBy(
-                                        "auto.create.topics.enable",
-                                        Message.of("Check the name, or create the topic.")));
+                                .decidedBy("auto.create.topics.enable", Message.EMPTY)
+                                .advising(Advice.CORRECT_NAME, Library.OTHER));
     }
 
     private static boolean hasRecords(TopicView topic) {

@@ -7,6 +7,7 @@ import dev.vitrine.model.projection.account.Library;
 import dev.vitrine.model.projection.finding.Finding.Kind;
 import dev.vitrine.model.projection.snapshot.ClientActivity;
 import dev.vitrine.model.projection.snapshot.ClientRole;
+import dev.vitrine.model.projection.snapshot.NumberedName;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.model.projection.snapshot.Subject;
@@ -41,7 +42,9 @@ record ProducerFindings(Snapshot now, Waits waits) {
 
     private boolean hasOnlyAsked(ClientActivity client) {
         long goneMs = now.atMs() - client.leftAtMs();
+        // Kafka's console producer sends only the lines that it gets.
         return !client.isInApp()
+                && !NumberedName.clientIdOf(client.name()).equals("console-producer")
                 && client.hasLeft()
                 && goneMs >= RECONNECT_MS
                 && goneMs < RECENT_MS
@@ -96,7 +99,7 @@ record ProducerFindings(Snapshot now, Waits waits) {
                                 new Subject.OfTopic(client.topics().getFirst()));
         Library library = Library.of(now, client.name());
         String flush = library.spell("flush()");
-        return found.decidedBy(
+        return found.guessing(
                 flush,
                 flush.isEmpty()
                         ? Message.of(
@@ -125,7 +128,7 @@ record ProducerFindings(Snapshot now, Waits waits) {
                                         client.name(), totals.failed()),
                                 new Subject.OfClient(client.name()))
                         .alsoAbout(client.writes().stream().map(Subject.OfTopic::new))
-                        .decidedBy(
+                        .guessing(
                                 "",
                                 Message.of(
                                         client.settings().containsKey("transactional.id")
@@ -173,14 +176,19 @@ record ProducerFindings(Snapshot now, Waits waits) {
                             first.partitions(),
                             second.partitions()));
         }
-        return found.decidedBy(
-                Library.of(now, second.client()).spell("partitioner"),
-                Message.of(
-                        isOneClient
-                                ? "A key moves when partitions are added, or when the program or"
-                                        + " its partitioner chooses otherwise."
-                                : "A program chose the partition, or their libraries hash keys"
-                                      + " differently. With partitioner=murmur2_random, librdkafka"
-                                      + " does as Java does."));
+        Library library = Library.of(now, second.client());
+        Finding guessed =
+                found.guessing(
+                        library.spell("partitioner"),
+                        Message.of(
+                                isOneClient
+                                        ? "A key moves when partitions are added, or when the"
+                                                + " program or its partitioner chooses otherwise."
+                                        : "A program chose the partition, or their libraries hash"
+                                                + " keys differently."));
+        return (library == Library.LIBRDKAFKA)
+                        == (Library.of(now, first.client()) == Library.LIBRDKAFKA)
+                ? guessed
+                : guessed.advising(Advice.SAME_PARTITIONER, library);
     }
 }

@@ -2,9 +2,9 @@ package dev.vitrine.model.projection.finding;
 
 import dev.vitrine.model.projection.account.Library;
 import dev.vitrine.model.projection.finding.Finding.Kind;
+import dev.vitrine.model.projection.snapshot.Cause;
 import dev.vitrine.model.projection.snapshot.ClientActivity;
 import dev.vitrine.model.projection.snapshot.FetchPosition;
-import dev.vitrine.model.projection.snapshot.MemberSession;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.model.projection.snapshot.Snapshot.Lag;
@@ -12,7 +12,7 @@ import dev.vitrine.model.projection.snapshot.Snapshot.MemberView;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.model.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.model.projection.snapshot.Subject;
-import dev.vitrine.model.projection.wait.Cause;
+import dev.vitrine.model.projection.wait.MemberSession;
 import dev.vitrine.model.projection.wait.Waits;
 import dev.vitrine.support.text.Message;
 
@@ -181,7 +181,12 @@ record ReadTroubles(Snapshot now, Waits waits) {
                                                     each.exception()))
                                     .findFirst()
                                     .orElse(Message.of("The group has no other member.")));
-            case MEMBER_LATE -> found.explained("", late(client, cause));
+            case MEMBER_LATE ->
+                    found.explained("", late(client, cause))
+                            .guessing(
+                                    Message.of(
+                                            "Its program is busy, or does not get to %s.",
+                                            Library.of(now, client).spell("poll()")));
             case NEW_PARTITION ->
                     found.explained(
                             "",
@@ -199,7 +204,7 @@ record ReadTroubles(Snapshot now, Waits waits) {
     }
 
     private Message late(String client, Cause cause) {
-        String poll = Library.of(now, client).spell("poll()");
+
         Message limit =
                 now.usage().accounts().of(client).stream()
                         .flatMap(each -> each.values("max.poll.interval.ms").stream())
@@ -214,13 +219,7 @@ record ReadTroubles(Snapshot now, Waits waits) {
                                         "The group waits for it until %s is over.",
                                         cause.setting()));
         return Message.join(
-                " ",
-                List.of(
-                        Message.of(
-                                "It sends heartbeats, but its program is busy, or does not get to"
-                                        + " %s.",
-                                poll),
-                        limit));
+                " ", List.of(Message.of("It sends heartbeats, but has not joined again."), limit));
     }
 
     private Optional<Trouble> heldBack(String reader, Affected them, Cause cause, Subject[] about) {
@@ -267,18 +266,21 @@ record ReadTroubles(Snapshot now, Waits waits) {
                         .anyMatch(each ->
                                 each.memberId().equals(member.memberId())
                                         && !each.instanceId().isEmpty());
-        Message how =
-                isStatic
-                        ? Message.of(
-                                "A member with a %s keeps its place.",
-                                library.spell("group.instance.id"))
-                        : Message.of(
-                                "It crashed, lost its connection, or ended without %s.",
-                                library.spell("close()"));
-        return found.explained(
-                setting,
-                !isStatic && now.usage().isInApp(member.clientId())
-                        ? wait
-                        : Message.join(" ", List.of(wait, how)));
+        if (isStatic) {
+            return found.explained(
+                    setting,
+                    Hints.sentences(
+                            wait,
+                            Message.of(
+                                    "A member with a %s keeps its place, so there is no rebalance.",
+                                    library.spell("group.instance.id"))));
+        }
+        return now.usage().isInApp(member.clientId())
+                ? found.explained(setting, wait)
+                : found.explained(setting, wait)
+                        .guessing(
+                                Message.of(
+                                        "It crashed, lost its connection, or ended without %s.",
+                                        library.spell("close()")));
     }
 }

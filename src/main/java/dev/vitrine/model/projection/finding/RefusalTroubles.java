@@ -1,19 +1,25 @@
 package dev.vitrine.model.projection.finding;
 
+import dev.vitrine.engine.event.Reason;
 import dev.vitrine.model.projection.finding.Finding.Kind;
 import dev.vitrine.model.projection.fold.SettingsFold;
+import dev.vitrine.model.projection.snapshot.Accounts;
+import dev.vitrine.model.projection.snapshot.Cause;
 import dev.vitrine.model.projection.snapshot.Denial;
 import dev.vitrine.model.projection.snapshot.RecordTotals;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.model.projection.snapshot.TransactionView;
 import dev.vitrine.model.projection.snapshot.UnknownOutcome;
 import dev.vitrine.model.projection.snapshot.Usage;
-import dev.vitrine.model.projection.wait.Cause;
+import dev.vitrine.model.projection.wait.Causes;
 import dev.vitrine.model.projection.wait.DeniedWaits;
 import dev.vitrine.model.projection.wait.Wait;
 import dev.vitrine.model.projection.wait.Waits;
 import dev.vitrine.support.text.Message;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.Optional;
@@ -39,17 +45,30 @@ record RefusalTroubles(Snapshot now, Waits waits) {
                 .findFirst();
     }
 
-    static Cause cause(Usage.Refused refused) {
-        return Cause.of(Cause.Kind.SETTING, refused.why(), "", refused.sinceMs());
+    /// Null if the error has several causes, and the state does not show which it was.
+    static @Nullable Cause cause(Snapshot now, Usage.Refused refused) {
+        return kindOf(refused) == Kind.FENCED
+                ? whyFenced(now, refused)
+                        .map(text ->
+                                Cause.of(
+                                        Cause.Kind.SETTING,
+                                        text,
+                                        "transactional.id",
+                                        refused.sinceMs()))
+                        .orElse(null)
+                : Cause.of(Cause.Kind.SETTING, refused.why(), "", refused.sinceMs());
+    }
+
+    private static Kind kindOf(Usage.Refused refused) {
+        return switch (refused.error()) {
+            case "MESSAGE_TOO_LARGE", "RECORD_LIST_TOO_LARGE" -> Kind.TOO_LARGE;
+            case "PRODUCER_FENCED", "INVALID_PRODUCER_EPOCH" -> Kind.FENCED;
+            default -> Kind.REFUSED;
+        };
     }
 
     private Trouble refused(Usage.Refused refused) {
-        Kind kind =
-                switch (refused.error()) {
-                    case "MESSAGE_TOO_LARGE", "RECORD_LIST_TOO_LARGE" -> Kind.TOO_LARGE;
-                    case "PRODUCER_FENCED", "INVALID_PRODUCER_EPOCH" -> Kind.FENCED;
-                    default -> Kind.REFUSED;
-                };
+
         Object client =
                 refused.client().isEmpty()
                         ? Message.of("a client without a name")
@@ -66,23 +85,55 @@ record RefusalTroubles(Snapshot now, Waits waits) {
                                 client,
                                 refused.error());
         List<Wait> reasons = reasons(refused);
-        Optional<Cause> deeper = Cause.in(now, reasons);
+        Optional<Cause> deeper = Causes.in(now, reasons);
         Message step =
                 isUnknown
                         ? Message.of("So the outcome is unknown.")
                         : deeper.isPresent() && refused.error().startsWith("NOT_ENOUGH_REPLICAS")
                                 ? Message.of("The reason: %s.", refused.why())
                                 : Message.EMPTY;
-        return Trouble.of(
-                        kind,
-                        harm,
-                        Stream.concat(
-                                Stream.of(
-                                        new Subject.OfClient(refused.client()),
-                                        new Subject.OfNode(refused.node())),
-                                usedBy(refused.client())))
-                .because(deeper.orElse(cause(refused)), reasons)
-                .explained("", step);
+        Trouble found =
+                Trouble.of(
+                                kindOf(refused),
+                                harm,
+                                Stream.concat(
+                                        Stream.of(
+                                                new Subject.OfClient(refused.client()),
+                                                new Subject.OfNode(refused.node())),
+                                        usedBy(refused.client())))
+                        .explained("", step);
+        Cause cause = deeper.isPresent() ? deeper.get() : cause(now, refused);
+        return cause != null
+                ? found.because(cause, reasons)
+                : found.since(refused.sinceMs())
+                        .guessing(Message.of("The reason: %s.", refused.why()));
+    }
+
+    /// The error is the same for both causes. The coordinator knows which it was.
+    private static Optional<Message> whyFenced(Snapshot now, Usage.Refused refused) {
+        Accounts accounts = now.usage().accounts();
+        for (TransactionView transaction : now.transactions()) {
+            String id = transaction.transactionalId();
+            if (accounts.of(refused.client())
+                    .filter(its -> its.values("transactional.id").contains(id))
+                    .isEmpty()) {
+                continue;
+            }
+            String owner = accounts.owners().getOrDefault(id, refused.client());
+            if (!owner.equals(refused.client())) {
+                return Optional.of(
+                        Message.of("%s has started with the same transactional.id, %s", owner, id));
+            }
+            for (TransactionView.Step step : transaction.steps().reversed()) {
+                if (step.why() instanceof Reason.TransactionTimedOut(long ms)) {
+                    return Optional.of(
+                            Message.of(
+                                    "its transaction took longer than transaction.timeout.ms=%s",
+                                    ms));
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     /// Only an injected error, and one about replicas, has a deeper cause than its setting.

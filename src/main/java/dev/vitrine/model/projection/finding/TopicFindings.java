@@ -72,7 +72,8 @@ record TopicFindings(Snapshot now, TopicView topic) {
                                         Message.of(
                                                 "A producer asks again after %s, which is usually 5"
                                                         + " minutes.",
-                                                metadataAge(each.name()))));
+                                                metadataAge(each.name())))
+                                .advising(Advice.RESTART_PRODUCER, Library.of(now, each.name())));
     }
 
     private String metadataAge(String client) {
@@ -103,7 +104,7 @@ record TopicFindings(Snapshot now, TopicView topic) {
                                                                         lag.id().equals(hot.id())
                                                                                 && lag.lag() > 0))
                                                 .map(group -> new Subject.OfGroup(group.name())))
-                                .decidedBy(
+                                .guessing(
                                         "key",
                                         Message.of(
                                                 "They have few keys, the program chooses the"

@@ -1,8 +1,9 @@
 package dev.vitrine.model.projection.finding;
 
+import dev.vitrine.model.projection.account.Library;
 import dev.vitrine.model.projection.finding.Finding.Kind;
+import dev.vitrine.model.projection.snapshot.Cause;
 import dev.vitrine.model.projection.snapshot.Subject;
-import dev.vitrine.model.projection.wait.Cause;
 import dev.vitrine.model.projection.wait.Wait;
 import dev.vitrine.support.text.Message;
 
@@ -17,8 +18,7 @@ import java.util.stream.Stream;
 /// @param subjects what suffers it, the main one first
 /// @param records how many it concerns; 0 if that is not known
 /// @param cause null if it is not known
-/// @param step sentences on how the cause leads to the harm, or on how long it lasts; may be empty
-/// @param setting that decides the step; empty for none
+/// @param hints how the cause leads to the harm, or how long it lasts
 /// @param sinceMs when it began, or when its last record came to harm; 0 if that is not known
 /// @param isPast whether it has happened to records, and no repair undoes it
 /// @param reasons the tree whose root the cause is; may be empty
@@ -29,12 +29,14 @@ public record Trouble(
         List<Subject> subjects,
         long records,
         @Nullable Cause cause,
-        Message step,
-        String setting,
+        Hints hints,
         long sinceMs,
         boolean isPast,
         List<Wait> reasons,
         List<Trouble> lesser) {
+    /// The setting of a trouble that other replicas would have prevented.
+    static final String REPLICATION_FACTOR = "--replication-factor";
+
     static Trouble of(Kind kind, Message harm, Stream<? extends Subject> subjects) {
         return new Trouble(
                 kind,
@@ -42,8 +44,7 @@ public record Trouble(
                 subjects.distinct().map(Subject.class::cast).toList(),
                 0,
                 null,
-                Message.EMPTY,
-                "",
+                Hints.NONE,
                 0,
                 false,
                 List.of(),
@@ -57,8 +58,7 @@ public record Trouble(
 
     Trouble counting(long number) {
         return new Trouble(
-                kind, harm, subjects, number, cause, step, setting, sinceMs, isPast, reasons,
-                lesser);
+                kind, harm, subjects, number, cause, hints, sinceMs, isPast, reasons, lesser);
     }
 
     /// It begins with its cause, unless it is past.
@@ -70,28 +70,56 @@ public record Trouble(
                 subjects,
                 records,
                 root,
-                step,
-                setting,
+                hints,
                 fromMs,
                 isPast,
                 List.copyOf(tree),
                 lesser);
     }
 
+    /// For a past harm, with the cause that it had when it happened.
+    ///
+    /// @param standing the troubles that go on. If one of them has this cause, it has not ended
+    Trouble becauseOfEarlier(Cause then, List<Trouble> standing) {
+        for (Trouble each : standing) {
+            if (each.cause != null
+                    && each.cause.sinceMs() <= sinceMs
+                    && each.cause.includes(then)) {
+                return because(then, each.reasons);
+            }
+        }
+        return because(then.ended(), List.of());
+    }
+
     Trouble since(long fromMs) {
         return new Trouble(
-                kind, harm, subjects, records, cause, step, setting, fromMs, isPast, reasons,
-                lesser);
+                kind, harm, subjects, records, cause, hints, fromMs, isPast, reasons, lesser);
     }
 
     Trouble happened(long atMs) {
         return new Trouble(
-                kind, harm, subjects, records, cause, step, setting, atMs, true, reasons, lesser);
+                kind, harm, subjects, records, cause, hints, atMs, true, reasons, lesser);
+    }
+
+    private Trouble with(Hints other) {
+        return new Trouble(
+                kind, harm, subjects, records, cause, other, sinceMs, isPast, reasons, lesser);
     }
 
     Trouble explained(String name, Message how) {
-        return new Trouble(
-                kind, harm, subjects, records, cause, how, name, sinceMs, isPast, reasons, lesser);
+        return with(hints.explained(name, how));
+    }
+
+    Trouble advising(Advice advice, Library library) {
+        return with(hints.advising(advice, library));
+    }
+
+    Trouble guessing(Message causesThatFit) {
+        return with(hints.guessing(causesThatFit));
+    }
+
+    Trouble pointingAt(Finding.RecordAt place) {
+        return with(hints.pointingAt(place));
     }
 
     Trouble with(Trouble other) {
@@ -101,12 +129,25 @@ public record Trouble(
                 subjects,
                 records,
                 cause,
-                step,
-                setting,
+                hints,
                 sinceMs,
                 isPast,
                 reasons,
                 Stream.concat(lesser.stream(), Stream.of(other)).toList());
+    }
+
+    /// Sentences on how the cause leads to the harm; may be empty.
+    public Message step() {
+        return hints.step();
+    }
+
+    /// That decides the step; empty for none.
+    public String setting() {
+        return hints.setting();
+    }
+
+    String lesson() {
+        return setting().equals(REPLICATION_FACTOR) ? "kill-the-leader" : kind.lesson();
     }
 
     /// Itself, and then the lesser ones.
@@ -123,18 +164,25 @@ public record Trouble(
 
     /// Its own step. Without one, the next harm of the same cause lies between the two.
     public Message secondLine() {
-        if (!step.isEmpty() || lesser.isEmpty() || kind == Kind.FEWER_IN_SYNC) {
-            return step;
-        }
-        Trouble next = lesser.getFirst();
-        Message first = Message.of("%s.", next.harm);
-        return next.step.isEmpty() ? first : Message.join(" ", List.of(first, next.step));
+        Trouble next = between();
+        return next == null ? step() : Hints.sentences(Message.of("%s.", next.harm), next.step());
+    }
+
+    /// The same harm of another client explains nothing.
+    private @Nullable Trouble between() {
+        return !step().isEmpty() || kind == Kind.FEWER_IN_SYNC
+                ? null
+                : lesser.stream()
+                        .filter(each -> each.kind != kind)
+                        .findFirst()
+                        .orElse(lesser.isEmpty() ? null : lesser.getFirst());
     }
 
     /// The sentences on the lesser harms that the [#secondLine] leaves out.
     public List<Message> otherHarms() {
+        Trouble next = between();
         return lesser.stream()
-                .skip(secondLine().equals(step) ? 0 : 1)
+                .filter(each -> !each.equals(next))
                 .map(each -> Message.of("%s.", each.harm))
                 .distinct()
                 .toList();
@@ -142,6 +190,20 @@ public record Trouble(
 
     /// @param as its own kind, or [Kind#EARLIER_HARM]
     Finding finding(Kind as) {
+        Trouble next = between();
+        String setting =
+                Stream.of(
+                                setting(),
+                                next == null ? "" : next.setting(),
+                                cause == null ? "" : cause.setting())
+                        .filter(each -> !each.isEmpty())
+                        .findFirst()
+                        .orElse("");
+        List<Advice> advice =
+                Stream.concat(
+                                Stream.ofNullable(cause).flatMap(it -> Advice.against(it).stream()),
+                                hints.advice().stream())
+                        .toList();
         return new Finding(
                 as,
                 Stream.concat(
@@ -150,11 +212,9 @@ public record Trouble(
                         .distinct()
                         .toList(),
                 sentence(),
-                secondLine(),
-                setting.isEmpty() && cause != null ? cause.setting() : setting,
+                new Hints(secondLine(), setting, advice, hints.guess(), hints.record()),
                 sinceMs,
                 reasons,
-                null,
                 this);
     }
 }

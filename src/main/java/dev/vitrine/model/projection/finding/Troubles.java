@@ -15,11 +15,11 @@ import java.util.stream.Stream;
 ///
 /// | question | class |
 /// |---|---|
-/// | Does each producer get its records stored? | [WriteTroubles], [RefusalTroubles] |
+/// | Does each producer get its records stored, and only once? | [WriteTroubles], [RefusalTroubles], [CountedTroubles] |
 /// | Is each acknowledged record in the leader's log? | [LossTroubles] |
 /// | Does only the leader take records? | [LossTroubles] |
 /// | Does each subscribed partition have a reader that gets on? | [ReadTroubles], [LagTroubles] |
-/// | Did the group get each record once? | [CountedTroubles] |
+/// | Did the group get each record once? | [CountedTroubles], [TallyTroubles] |
 /// | Would the cluster bear the next fault? | [ClusterTroubles] |
 public final class Troubles {
     /// For so long after its last record, a past harm keeps its rank. Then harms that go on come
@@ -43,19 +43,20 @@ public final class Troubles {
 
     private static List<Trouble> of(Snapshot now, Waits waits, long stuckMs) {
         List<Trouble> unread = new ReadTroubles(now, waits).find().toList();
-        List<Trouble> ofClients =
+        List<Trouble> standing =
                 Stream.of(
                                 new WriteTroubles(now, waits, stuckMs).find(),
                                 new RefusalTroubles(now, waits).find(),
                                 unread.stream(),
-                                new LagTroubles(now, unread).find())
+                                new LagTroubles(now, unread).find(),
+                                new TallyTroubles(now).find(),
+                                new ClusterTroubles(now, waits).find())
                         .flatMap(each -> each)
                         .toList();
         return Stream.of(
-                        ofClients.stream(),
-                        new LossTroubles(now, waits).find(),
-                        new CountedTroubles(now, ofClients).find(),
-                        new ClusterTroubles(now, waits).find())
+                        standing.stream(),
+                        new LossTroubles(now, waits, standing).find(),
+                        new CountedTroubles(now, standing).find())
                 .flatMap(each -> each)
                 .sorted(
                         Comparator.comparing((Trouble each) -> rank(each, now))
@@ -91,11 +92,14 @@ public final class Troubles {
         return merged;
     }
 
-    /// A past harm that has lost its rank stands alone, so that its count stays in view.
+    /// A past harm that has lost its rank stays apart from other kinds of harm, so that its count
+    /// stays in view.
     private static boolean sharesCause(Trouble worse, Trouble other) {
         return worse.cause() != null
                 && other.cause() != null
-                && !other.isPast()
+                && (!other.isPast()
+                        || (worse.kind() == other.kind()
+                                && Math.abs(worse.sinceMs() - other.sinceMs()) < FRESH_MS))
                 && worse.cause().includes(other.cause());
     }
 }

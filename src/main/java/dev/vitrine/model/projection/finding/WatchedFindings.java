@@ -148,8 +148,8 @@ record WatchedFindings(Snapshot now, Observation seen) {
                             .decidedBy(
                                     "",
                                     Message.of(
-                                            "Check request_percentage for your user and for the"
-                                                    + " client id vitrine-watch."));
+                                            "The quota request_percentage applies to your user and"
+                                                    + " to the client id vitrine-watch."));
             case DENIED_TOPIC ->
                     Finding.of(
                             Kind.NOT_WATCHED,
@@ -223,7 +223,7 @@ record WatchedFindings(Snapshot now, Observation seen) {
                                 each.lasts()
                                         && each.kind() == Incident.Kind.GROWING_LAG
                                         && each.about().equals(about))
-                        .map(new GroupFindings(now, group)::of),
+                        .map(each -> LagTroubles.of(now, group, each).finding(Kind.LAG_GROWS)),
                 group.state().isRebalancing()
                         ? Stream.of(
                                 Finding.of(

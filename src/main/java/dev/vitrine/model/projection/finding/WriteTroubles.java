@@ -3,12 +3,16 @@ package dev.vitrine.model.projection.finding;
 import dev.vitrine.engine.config.QuotaKey;
 import dev.vitrine.engine.event.Event.PendingRecords;
 import dev.vitrine.model.projection.finding.Finding.Kind;
+import dev.vitrine.model.projection.fold.SettingsFold;
+import dev.vitrine.model.projection.snapshot.Cause;
+import dev.vitrine.model.projection.snapshot.NumberedName;
+import dev.vitrine.model.projection.snapshot.RequestApi;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.model.projection.snapshot.Usage;
-import dev.vitrine.model.projection.wait.Cause;
+import dev.vitrine.model.projection.wait.Causes;
 import dev.vitrine.model.projection.wait.PartitionWaits;
 import dev.vitrine.model.projection.wait.ThrottleWaits;
 import dev.vitrine.model.projection.wait.Wait;
@@ -47,7 +51,7 @@ record WriteTroubles(Snapshot now, Waits waits, long stuckMs) {
         for (PendingRecords pile : producer.delivery().piles()) {
             boolean isLate = now.atMs() - pile.dueAtMs() >= stuckMs;
             isAnyLate |= isLate;
-            Optional<Cause> cause = Cause.in(now, reasons(producer, pile));
+            Optional<Cause> cause = Causes.in(now, reasons(producer, pile));
             if (isLate || cause.isPresent()) {
                 byCause.computeIfAbsent(cause, _ -> new ArrayList<>()).add(pile);
             }
@@ -97,7 +101,7 @@ record WriteTroubles(Snapshot now, Waits waits, long stuckMs) {
                                     "%s cannot store %s", producer.name(), Trouble.amount(records)),
                             about)
                     .counting(records)
-                    .because(cause == null ? RefusalTroubles.cause(refusal) : cause, tree)
+                    .because(cause == null ? RefusalTroubles.cause(now, refusal) : cause, tree)
                     .explained(
                             "",
                             cause != null
@@ -133,20 +137,56 @@ record WriteTroubles(Snapshot now, Waits waits, long stuckMs) {
                         now, written.stream(), each -> waits.producers().ofRecords(producer, each));
         if (written.isEmpty()) {
             List<Wait> reasons = waits.producers().ofRecords(producer, null);
-            all = Stream.of(new Affected(written, Cause.in(now, reasons).orElse(null), reasons));
+            all = Stream.of(new Affected(written, Causes.in(now, reasons).orElse(null), reasons));
         }
         return all.filter(them -> them.cause() != null && them.cause().kind() != Cause.Kind.QUOTA)
                 .map(them ->
-                        them.trouble(
-                                        Kind.CANNOT_WRITE,
-                                        written.isEmpty()
-                                                ? Message.of(
-                                                        "%s cannot store records", producer.name())
-                                                : Message.of(
-                                                        "%s cannot store records in %s",
-                                                        producer.name(), them.names(now)),
-                                        about)
-                                .explained("", Affected.step(them.reasons(), them.cause())));
+                        isOnlyUnanswered(producer, them)
+                                ? unanswered(producer, them)
+                                : them.trouble(
+                                                Kind.CANNOT_WRITE,
+                                                written.isEmpty()
+                                                        ? Message.of(
+                                                                "%s cannot store records",
+                                                                producer.name())
+                                                        : Message.of(
+                                                                "%s cannot store records in %s",
+                                                                producer.name(), them.names(now)),
+                                                about)
+                                        .explained(
+                                                "", Affected.step(them.reasons(), them.cause())));
+    }
+
+    /// Whether its requests reach leaders that store them.
+    private boolean isOnlyUnanswered(ClientView producer, Affected them) {
+        return !them.partitions().isEmpty()
+                && waits.producers().ofRecords(producer, null).isEmpty()
+                && them.partitions().stream()
+                        .allMatch(each ->
+                                waits.nodes().works(each.leader())
+                                        && List.of(-1, each.leader())
+                                                .contains(
+                                                        waits.producers()
+                                                                .believedLeader(
+                                                                        producer, each.id()))
+                                        && !waits.nodes()
+                                                .stopsRequests(
+                                                        NumberedName.endOf(producer.name()),
+                                                        each.leader(),
+                                                        RequestApi.PRODUCE)
+                                        && (!producer.waitsForReplicas()
+                                                || each.isr().size()
+                                                        >= SettingsFold.minInSyncOf(now, each)));
+    }
+
+    private Trouble unanswered(ClientView producer, Affected them) {
+        return them.trouble(
+                        Kind.CANNOT_WRITE,
+                        Message.of(
+                                "%s gets no acknowledgement for records in %s",
+                                producer.name(), them.names(now)),
+                        new Subject.OfClient(producer.name()))
+                .explained("", Message.of("They may be stored: the producer does not know."));
     }
 
     private Stream<Trouble> throttled(ClientView client) {
@@ -159,7 +199,7 @@ record WriteTroubles(Snapshot now, Waits waits, long stuckMs) {
                                         Kind.THROTTLED,
                                         Message.of("A broker slows down %s", client.name()),
                                         Stream.of(new Subject.OfClient(client.name())))
-                                .because(Cause.in(now, reasons).orElse(null), reasons)
+                                .because(Causes.in(now, reasons).orElse(null), reasons)
                                 .explained(
                                         "",
                                         Message.of(

@@ -6,14 +6,15 @@ import dev.vitrine.engine.event.Reason;
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.model.projection.snapshot.ClientAccount;
 import dev.vitrine.model.projection.snapshot.ClientAccount.Count;
-import dev.vitrine.model.projection.snapshot.ClientAccount.Fetched;
 import dev.vitrine.model.projection.snapshot.ClientActivity;
 import dev.vitrine.model.projection.snapshot.Copyable;
 import dev.vitrine.model.projection.snapshot.RequestApi;
 import dev.vitrine.model.projection.snapshot.Snapshot.Range;
+import dev.vitrine.model.projection.snapshot.Tally;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.Collection;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /// Computes one [ClientAccount].
@@ -46,8 +48,7 @@ final class AccountFold implements Copyable {
     private final Map<String, List<String>> declared = new TreeMap<>();
     private final Set<String> subscribed = new TreeSet<>();
     private final Set<Long> keys = new HashSet<>();
-    private final Map<TopicPartition, Long> written = new HashMap<>();
-    private final Map<TopicPartition, Fetched> fetched = new HashMap<>();
+    private final Map<TopicPartition, Tally> tallies = new HashMap<>();
 
     /// The offsets that it has got without a gap, up to its position, and with `read_uncommitted`.
     private final Map<TopicPartition, Range> unfiltered = new HashMap<>();
@@ -136,15 +137,44 @@ final class AccountFold implements Copyable {
     void addFetchesOf(AccountFold other) {
         Stream.of(Count.FETCHES, Count.FETCHED, Count.FETCHED_ABORTED)
                 .forEach(count -> add(count, other.counts.getOrDefault(count, 0L)));
-        other.fetched.forEach((id, later) ->
-                fetched.computeIfPresent(
-                        id,
-                        (_, own) ->
-                                new Fetched(
-                                        own.first(),
-                                        later.next(),
-                                        own.repeats(),
-                                        own.repeatedFrom())));
+        other.tallies.forEach((id, later) -> change(id, own -> own.withFetchesOf(later)));
+    }
+
+    private void change(TopicPartition id, UnaryOperator<Tally> change) {
+        if (tallies.size() < OffsetUse.PARTITIONS_MAX || tallies.containsKey(id)) {
+            tallies.put(id, change.apply(tallies.getOrDefault(id, Tally.NOTHING)));
+            view = null;
+        }
+    }
+
+    long count(Count count) {
+        return counts.getOrDefault(count, 0L);
+    }
+
+    void stored(TopicPartition id, long records, boolean isAgain) {
+        add(Count.WRITTEN, records);
+        change(id, each -> each.afterStoring(records, isAgain));
+    }
+
+    /// Gives the partitions that it has fetched the committed offsets of its groups.
+    void updateCommits(Collection<TopicPartition> partitions, GroupsFold groups) {
+        for (TopicPartition id : partitions) {
+            Tally tally = tallies.get(id);
+            if (tally != null && tally.reads() != null) {
+                long offset =
+                        values("group.id").stream()
+                                .mapToLong(group -> groups.committed(group, id))
+                                .max()
+                                .orElse(Tally.NO_COMMIT);
+                if (offset != tally.committed()) {
+                    change(id, each -> each.withCommit(offset));
+                }
+            }
+        }
+    }
+
+    List<TopicPartition> partitions() {
+        return List.copyOf(tallies.keySet());
     }
 
     void declared(Event.ClientDeclared e) {
@@ -197,17 +227,22 @@ final class AccountFold implements Copyable {
         }
     }
 
-    void answered(Event.ResponseSent e, AbortedRecordsFold aborted, AppendTimesFold appends) {
+    /// @param counted the partitions whose batches are in the tallies already
+    void answered(
+            Event.ResponseSent e,
+            Set<TopicPartition> counted,
+            AbortedRecordsFold aborted,
+            AppendTimesFold appends) {
         RequestApi api = RequestApi.of(e.api());
 
         times.answered(api, e);
         view = null;
         switch (api) {
-            case PRODUCE -> stored(e);
+            case PRODUCE -> acknowledged(e, counted);
             case FETCH, SHARE_FETCH -> {
                 add(Count.FETCHES, 1);
                 add(Count.FETCHED, e.offsets().isEmpty() ? e.records() : 0);
-                e.offsets().forEach(each -> fetched(each, aborted));
+                e.offsets().forEach(each -> fetched(each, e.atMs(), aborted));
                 measureDelay(e, appends);
             }
             case INIT_PRODUCER_ID -> {
@@ -247,16 +282,16 @@ final class AccountFold implements Copyable {
         }
     }
 
-    private void stored(Event.ResponseSent e) {
+    /// Under heavy load the event of an append has several batches, and so names no client.
+    private void acknowledged(Event.ResponseSent e, Set<TopicPartition> counted) {
         storedAtMs = e.atMs();
         add(Count.PRODUCE_REQUESTS, e.records() > 0 ? 1 : 0);
-        add(Count.WRITTEN, e.records());
+        add(Count.WRITTEN, counted.isEmpty() && e.offsets().isEmpty() ? e.records() : 0);
         for (OffsetUse use : e.offsets()) {
-            tally(
-                    written,
-                    new TopicPartition(use.topic(), use.partition()),
-                    use.records(),
-                    OffsetUse.PARTITIONS_MAX);
+            TopicPartition id = new TopicPartition(use.topic(), use.partition());
+            if (!counted.contains(id)) {
+                stored(id, use.records(), false);
+            }
             if (keys.size() < ClientAccount.KEYS_MAX) {
                 keys.addAll(use.keys());
                 raise(Count.KEYS, keys.size());
@@ -264,27 +299,16 @@ final class AccountFold implements Copyable {
         }
     }
 
-    private void fetched(OffsetUse use, AbortedRecordsFold aborted) {
+    private void fetched(OffsetUse use, long atMs, AbortedRecordsFold aborted) {
         TopicPartition id = new TopicPartition(use.topic(), use.partition());
-        Fetched before = fetched.get(id);
+        Tally before = tallies.getOrDefault(id, Tally.NOTHING);
         add(Count.FETCHED, use.records());
         if (use.kind() == OffsetUse.Kind.OUT_OF_RANGE
-                || (before == null
-                        ? fetched.size() == OffsetUse.PARTITIONS_MAX
-                        : use.to() == use.from())) {
+                || (before.reads() != null && use.to() == use.from())) {
             return;
         }
-        boolean repeats = before != null && use.from() < before.next() && use.to() > before.first();
-        fetched.put(
-                id,
-                before == null
-                        ? new Fetched(use.from(), use.to(), 0, 0)
-                        : new Fetched(
-                                before.first(),
-                                use.to(),
-                                before.repeats() + (repeats ? 1 : 0),
-                                repeats ? use.from() : before.repeatedFrom()));
-        if (use.kind() == OffsetUse.Kind.FETCHED) {
+        change(id, each -> each.afterFetch(use, atMs));
+        if (use.kind() == OffsetUse.Kind.FETCHED && tallies.containsKey(id)) {
             Range got = new Range(use.from(), use.to());
             add(Count.FETCHED_ABORTED, aborted.among(id, got));
             unfiltered.merge(
@@ -354,8 +378,7 @@ final class AccountFold implements Copyable {
                                     .sorted()
                                     .toList(),
                             all,
-                            new TreeMap<>(written),
-                            new TreeMap<>(fetched),
+                            new TreeMap<>(tallies),
                             allErrors,
                             new LinkedHashMap<>(departures),
                             sinceMs,

@@ -23,8 +23,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /// Computes the [Accounts]. [ClientNames] says whose each connection is. The fold gets the events
 /// with the names of the clients, and before the fold of groups.
@@ -33,6 +35,10 @@ public final class AccountsFold implements Copyable {
     private final GroupsFold groups;
     private final AppendTimesFold appends = new AppendTimesFold();
     private final AbortedRecordsFold aborted;
+    private final WritesFold writes;
+
+    /// That of the present event, if it is an append for a client.
+    private WritesFold.@Nullable Write write;
 
     /// At most [SnapshotLimits#CLIENTS_MAX]. A new one replaces the oldest without a connection.
     private final Map<String, AccountFold> accounts = new LinkedHashMap<>();
@@ -56,20 +62,25 @@ public final class AccountsFold implements Copyable {
         this.topics = topics;
         this.groups = groups;
         this.aborted = aborted;
+        writes = new WritesFold(topics);
     }
 
     public void apply(Event event) {
+        write = null;
         switch (event) {
             case Event.RequestReceived e when e.fromNode() == Event.OUTSIDE -> {
+                writes.requested(e);
                 on(e.node(), e.connection(), connection -> connection.requested(e));
                 with(e.clientId(), account -> requested(account, e));
             }
             case Event.ResponseSent e when e.toNode() == Event.OUTSIDE -> {
                 on(e.node(), e.connection(), connection -> connection.answered(e));
-                with(e.clientId(), account -> answered(account, e));
+                Set<TopicPartition> counted = writes.answered(e);
+                with(e.clientId(), account -> answered(account, e, counted));
             }
-            case Event.RecordsAppended e when topics.leader(e.topic(), e.partition()) == e.node() ->
-                    appends.appended(e);
+            case Event.RecordsAppended e -> appended(e);
+            case Event.DuplicateBatchReceived e -> writes.suppressed(e);
+            case Event.TopicDeleted e -> writes.topicDeleted(e.topic());
             // A broker notices the end of a connection only after it has answered its request.
             case Event.ClientHungUp e -> closed(new Wire(e.node(), e.connection()), e, false);
             case Event.ClientDisconnected e -> closed(new Wire(e.node(), e.connection()), e, false);
@@ -98,6 +109,54 @@ public final class AccountsFold implements Copyable {
             case Event.TransactionChanged e -> changed(e);
             default -> {}
         }
+    }
+
+    private void appended(Event.RecordsAppended e) {
+        if (topics.leader(e.topic(), e.partition()) == e.node()) {
+            appends.appended(e);
+        }
+        WritesFold.Write its = writes.appended(e);
+        if (its != null) {
+            with(its.client(), account -> account.stored(its.id(), its.records(), its.isAgain()));
+        }
+        write = its;
+    }
+
+    /// Null unless the present event appends the batch of a client.
+    WritesFold.@Nullable Write write() {
+        return write;
+    }
+
+    /// The client of [#write]; empty for none.
+    public String writer() {
+        return write == null ? "" : write.client();
+    }
+
+    /// Call it after the fold of groups has got the event.
+    public void updateCommits(Event event) {
+        switch (event) {
+            case Event.OffsetCommitted e ->
+                    updateCommits(
+                            e.group(), _ -> List.of(new TopicPartition(e.topic(), e.partition())));
+            case Event.OffsetsForgotten e -> updateCommits(e.group(), AccountFold::partitions);
+            case Event.GroupDeleted e -> updateCommits(e.group(), AccountFold::partitions);
+            default -> {}
+        }
+    }
+
+    private void updateCommits(
+            String group, Function<AccountFold, List<TopicPartition>> partitions) {
+        for (AccountFold each : accounts.values()) {
+            if (each.values("group.id").contains(group)) {
+                each.updateCommits(partitions.apply(each), groups);
+            }
+        }
+    }
+
+    /// 0 for a client without an account.
+    long count(String client, Count count) {
+        AccountFold account = accounts.get(client);
+        return account == null ? 0 : account.count(count);
     }
 
     private void with(@Nullable String name, Consumer<AccountFold> change) {
@@ -177,6 +236,9 @@ public final class AccountsFold implements Copyable {
 
     private void closed(Wire wire, Event by, boolean hasBrokerEnded) {
         subscribedOn.remove(wire);
+        if (!(by instanceof Event.ClientHungUp)) {
+            writes.closed(wire);
+        }
         AccountConnectionFold connection = connections.remove(wire);
         if (connection != null && connection.account != null) {
             connection.account.closed(connection, by.atMs(), hasBrokerEnded);
@@ -214,8 +276,15 @@ public final class AccountsFold implements Copyable {
         }
     }
 
-    private void answered(AccountFold account, Event.ResponseSent e) {
-        account.answered(e, aborted, appends);
+    private void answered(AccountFold account, Event.ResponseSent e, Set<TopicPartition> counted) {
+        account.answered(e, counted, aborted, appends);
+        if (RequestApi.of(e.api()).fetches()) {
+            account.updateCommits(
+                    e.offsets().stream()
+                            .map(use -> new TopicPartition(use.topic(), use.partition()))
+                            .toList(),
+                    groups);
+        }
         for (String group : account.values("group.id")) {
             for (OffsetUse use : e.offsets()) {
                 TopicPartition id = new TopicPartition(use.topic(), use.partition());
@@ -271,6 +340,9 @@ public final class AccountsFold implements Copyable {
         Map<String, ClientAccount> all = new LinkedHashMap<>();
         accounts.forEach((name, account) -> all.put(name, account.view()));
         return new Accounts(
-                all, new LinkedHashMap<>(subscriptions), new LinkedHashMap<>(aheadSinceMs));
+                all,
+                new LinkedHashMap<>(subscriptions),
+                new LinkedHashMap<>(aheadSinceMs),
+                new LinkedHashMap<>(owners));
     }
 }

@@ -351,7 +351,7 @@ public final class ClientNames implements Copyable {
                     && atMs - only.openedAtMs < ClientInstance.RECONNECT_MS
                     && member.isAssigned(only)
                     && member.mayOwn(only)) {
-                cards.merge(other.name, member.name);
+                cards.forget(other.name);
                 accounts.merge(other.name, member.name);
                 move(only, member, atMs);
                 instances.remove(other.name);

@@ -4,6 +4,7 @@ import dev.vitrine.engine.event.Event;
 import dev.vitrine.engine.event.Reason;
 import dev.vitrine.engine.event.ReasonText;
 import dev.vitrine.engine.event.TopicPartition;
+import dev.vitrine.model.projection.snapshot.ClientAccount;
 import dev.vitrine.model.projection.snapshot.ClientRole;
 import dev.vitrine.model.projection.snapshot.Copyable;
 import dev.vitrine.model.projection.snapshot.Delivery;
@@ -245,15 +246,6 @@ public final class ClientsFold implements Copyable {
         clients.remove(name);
     }
 
-    /// The same for a consumer, whose records now count for the other one.
-    void merge(String name, String into) {
-        Client gone = clients.remove(name);
-        Client other = clients.get(into);
-        if (gone != null && gone.outside != null && other != null && other.outside != null) {
-            other.outside.addFetchedBy(gone.outside);
-        }
-    }
-
     /// The client of a connection; empty for a node, a hidden client, or an unknown one.
     public String nameOf(int node, long connection) {
         return connections.getOrDefault(new Wire(node, connection), "");
@@ -394,9 +386,6 @@ public final class ClientsFold implements Copyable {
         if (client != null && event.hasError()) {
             client.errors.add(event.error());
         }
-        if (client != null && client.outside != null) {
-            client.outside.answered(event);
-        }
     }
 
     /// Each member has a client id. That shows the group of an outside client.
@@ -471,9 +460,9 @@ public final class ClientsFold implements Copyable {
         runs.retain(clients.keySet());
     }
 
-    public List<ClientView> view(long nowMs, DeliveriesFold deliveries) {
+    public List<ClientView> view(long nowMs, DeliveriesFold deliveries, AccountsFold accounts) {
         return clients.values().stream()
-                .map(client -> client.view(nowMs, deliveries.of(client.name), runs))
+                .map(client -> client.view(nowMs, deliveries.of(client.name), runs, accounts))
                 .toList();
     }
 
@@ -530,7 +519,7 @@ public final class ClientsFold implements Copyable {
             }
         }
 
-        ClientView view(long nowMs, Delivery delivery, ClientRunsFold runs) {
+        ClientView view(long nowMs, Delivery delivery, ClientRunsFold runs, AccountsFold accounts) {
             List<Snapshot.Link> linkViews =
                     links.entrySet().stream()
                             .map(entry -> entry.getValue().view(entry.getKey(), nowMs))
@@ -565,7 +554,11 @@ public final class ClientsFold implements Copyable {
                     errors.view(),
                     delivery,
                     runs.view(name, produces, itsGroup),
-                    outside == null ? null : outside.view());
+                    outside == null
+                            ? null
+                            : outside.view(
+                                    accounts.count(name, ClientAccount.Count.WRITTEN),
+                                    accounts.count(name, ClientAccount.Count.FETCHED)));
         }
     }
 

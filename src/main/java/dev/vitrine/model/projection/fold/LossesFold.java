@@ -4,6 +4,7 @@ import dev.vitrine.engine.event.Event;
 import dev.vitrine.engine.event.OffsetUse;
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.model.fault.Fault;
+import dev.vitrine.model.projection.snapshot.Cause;
 import dev.vitrine.model.projection.snapshot.Copyable;
 import dev.vitrine.model.projection.snapshot.FaultText;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
@@ -11,6 +12,8 @@ import dev.vitrine.model.projection.snapshot.Snapshot.Range;
 import dev.vitrine.model.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.model.projection.snapshot.Usage.Loss;
 import dev.vitrine.model.projection.snapshot.Usage.Loss.Way;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -72,9 +75,13 @@ final class LossesFold implements Copyable {
 
     private final Map<Key, Loss> ofLogs = new LinkedHashMap<>();
     private final Map<Key, Loss> ofAudit = new LinkedHashMap<>();
+    private final Map<Key, Cause> causes = new HashMap<>();
 
     /// The partitions that must be compared after the present event.
     private final Set<TopicPartition> changed = new LinkedHashSet<>();
+
+    /// The losses that have grown with the present event, and have no cause.
+    private final Set<Key> unexplained = new LinkedHashSet<>();
 
     LossesFold(TopicsFold topics) {
         this.topics = topics;
@@ -197,6 +204,8 @@ final class LossesFold implements Copyable {
             long more = missing - run.missing;
 
             if (more > 0) {
+                // These records have a cause of their own, or none.
+                causes.remove(new Key(run.client, id, Way.NOT_COPIED));
                 add(
                         ofLogs,
                         run.client,
@@ -250,8 +259,23 @@ final class LossesFold implements Copyable {
                             acks,
                             key.way(),
                             partition.leader(),
-                            atMs));
+                            atMs,
+                            null));
+            if (key.way() == Way.NOT_COPIED) {
+                unexplained.add(key);
+            }
         }
+    }
+
+    /// An audit reports a loss later than the logs show it. The fault may have ended by then.
+    void explainNew(HarmCauses present) {
+        for (Key key : unexplained) {
+            Cause cause = present.ofFormerLeader(key.id());
+            if (cause != null) {
+                causes.put(key, cause);
+            }
+        }
+        unexplained.clear();
     }
 
     /// Takes records that are back out of the newest losses.
@@ -265,7 +289,9 @@ final class LossesFold implements Copyable {
                 in.compute(
                         key,
                         (_, _) ->
-                                back == loss.records() ? null : with(loss, loss.records() - back));
+                                back == loss.records()
+                                        ? null
+                                        : with(loss, loss.records() - back, null));
             }
         }
     }
@@ -289,7 +315,7 @@ final class LossesFold implements Copyable {
         return isOfAll ? Way.POWER_OF_ALL : way;
     }
 
-    private static Loss with(Loss loss, long records) {
+    private static Loss with(Loss loss, long records, @Nullable Cause cause) {
         return new Loss(
                 loss.client(),
                 loss.isInApp(),
@@ -298,7 +324,8 @@ final class LossesFold implements Copyable {
                 loss.acks(),
                 loss.way(),
                 loss.node(),
-                loss.atMs());
+                loss.atMs(),
+                cause);
     }
 
     void topicDeleted(String topic) {
@@ -311,6 +338,7 @@ final class LossesFold implements Copyable {
     void keepOnly(Set<String> clients) {
         ofLogs.keySet()
                 .removeIf(key -> !clients.contains(key.client()) && !ofApp.contains(key.client()));
+        causes.keySet().removeIf(key -> !ofLogs.containsKey(key) && !ofAudit.containsKey(key));
     }
 
     /// @param hasAudit whether an audit counts the losses of the app's producers
@@ -323,7 +351,8 @@ final class LossesFold implements Copyable {
             }
         });
         ofLogs.forEach((key, loss) ->
-                all.putIfAbsent(key, isAudited.test(key.client()) ? with(loss, 0) : loss));
+                all.putIfAbsent(key, isAudited.test(key.client()) ? with(loss, 0, null) : loss));
+        all.replaceAll((key, loss) -> with(loss, loss.records(), causes.get(key)));
         return List.copyOf(all.values());
     }
 }

@@ -3,7 +3,6 @@ package dev.vitrine.model.projection.fold;
 import dev.vitrine.engine.event.Event;
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.model.projection.snapshot.Copyable;
-import dev.vitrine.model.projection.snapshot.RequestApi;
 import dev.vitrine.model.projection.snapshot.Snapshot.Message;
 import dev.vitrine.model.projection.snapshot.Snapshot.Outcome;
 import dev.vitrine.model.projection.snapshot.SnapshotLimits;
@@ -12,7 +11,6 @@ import dev.vitrine.model.projection.snapshot.Timeline;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -76,25 +74,6 @@ public final class MessagesFold implements Copyable {
     public void answered(Event.ResponseSent event) {
         ClientsFold.Wire wire = new ClientsFold.Wire(event.node(), event.connection());
         end(wire, event.atMs(), event.bytes() == 0 ? Outcome.UNANSWERED : Outcome.ANSWERED, event);
-    }
-
-    /// A leader has handled the records of a Produce request for one partition. It does so when the
-    /// request arrives, so they are those of the newest request that still has some.
-    ///
-    /// @return the client of that request; empty for none
-    public String takeWriter(int node, String topic, int partition) {
-        TopicPartition id = new TopicPartition(topic, partition);
-        for (Cell cell : waiting.sequencedValues().reversed()) {
-            Message request = cell.message;
-            if (request.to() == node
-                    && RequestApi.of(request.api()) == RequestApi.PRODUCE
-                    && request.about().contains(id)
-                    && !cell.handled.contains(id)) {
-                cell.handled.add(id);
-                return request.from();
-            }
-        }
-        return "";
     }
 
     public void disconnected(int node, long connection, long atMs) {
@@ -194,9 +173,6 @@ public final class MessagesFold implements Copyable {
     private static final class Cell implements Copyable {
         final Lane lane;
         Message message;
-
-        /// The partitions of a Produce request whose records the leader has handled.
-        final List<TopicPartition> handled = new ArrayList<>();
 
         Cell(Lane lane, Message message) {
             this.lane = lane;

@@ -1,7 +1,6 @@
 package dev.vitrine.model.projection.fold;
 
 import dev.vitrine.engine.event.Event;
-import dev.vitrine.engine.event.OffsetUse;
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.model.projection.snapshot.ClientMetadata;
 import dev.vitrine.model.projection.snapshot.ClientRole;
@@ -30,8 +29,7 @@ final class OutsideClientFold implements Copyable {
     private final Map<TopicPartition, Integer> fetchesFrom = new HashMap<>();
     private boolean seemsToConsume;
     private String group = "";
-    private long written;
-    private long read;
+
     private String acks = "";
     private boolean isIdempotent;
     private String transactionalId = "";
@@ -78,21 +76,6 @@ final class OutsideClientFold implements Copyable {
         }
     }
 
-    void answered(Event.ResponseSent event) {
-        RequestApi api = RequestApi.of(event.api());
-        written += api == RequestApi.PRODUCE ? event.records() : 0;
-        if (api.fetches()) {
-            read +=
-                    event.offsets().isEmpty()
-                            ? event.records()
-                            : event.offsets().stream().mapToLong(OffsetUse::records).sum();
-        }
-    }
-
-    void addFetchedBy(OutsideClientFold other) {
-        read += other.read;
-    }
-
     void assigned(Event.GroupMember member) {
         member.assignment()
                 .forEach((topic, partitions) -> {
@@ -118,7 +101,8 @@ final class OutsideClientFold implements Copyable {
         return group;
     }
 
-    OutsideClient view() {
+    /// The numbers are those of its account.
+    OutsideClient view(long written, long read) {
         return new OutsideClient(
                 clientId,
                 List.copyOf(writes),

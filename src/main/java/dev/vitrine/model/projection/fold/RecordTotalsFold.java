@@ -3,13 +3,16 @@ package dev.vitrine.model.projection.fold;
 import dev.vitrine.engine.event.Event;
 import dev.vitrine.engine.event.Reason;
 import dev.vitrine.engine.event.TopicPartition;
+import dev.vitrine.model.projection.snapshot.Cause;
 import dev.vitrine.model.projection.snapshot.ClientActivity;
 import dev.vitrine.model.projection.snapshot.Copyable;
 import dev.vitrine.model.projection.snapshot.RecordTotals;
 import dev.vitrine.model.projection.snapshot.RecordTotals.Kind;
+import dev.vitrine.model.projection.snapshot.RecordTotals.Part;
 import dev.vitrine.model.projection.snapshot.RecordTotals.Total;
 import dev.vitrine.model.projection.snapshot.RecordTotals.Way;
 import dev.vitrine.model.projection.snapshot.ShownConsumer;
+import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.model.projection.snapshot.Snapshot.Range;
 import dev.vitrine.model.projection.snapshot.Snapshot.ReplicaView;
@@ -18,13 +21,17 @@ import dev.vitrine.model.projection.snapshot.SnapshotLimits;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// Counts the [RecordTotals]. It must get each event before the folds of topics and groups.
@@ -37,6 +44,24 @@ public final class RecordTotalsFold implements Copyable {
 
     /// Further totals are not counted.
     private static final int TOTALS_MAX = 10_000;
+
+    /// The causes of one total that are told apart; the oldest is dropped.
+    private static final int PARTS_MAX = 16;
+
+    /// A harm that goes on keeps its cause for this long before that is searched again.
+    private static final long CAUSE_KEPT_MS = 250;
+
+    /// How records came to harm.
+    private record How(Way way, String by, @Nullable Cause cause) {
+        static final How UNKNOWN = new How(Way.UNKNOWN, "", null);
+    }
+
+    private record Removal(Cause cause, long atMs) {}
+
+    private final AccountsFold accounts;
+
+    /// The running consumers that have lost their session through a fault.
+    private final Map<String, Removal> removals = new TreeMap<>();
 
     private final TopicsFold topics;
     private final GroupsFold groups;
@@ -91,22 +116,29 @@ public final class RecordTotalsFold implements Copyable {
     }
 
     public RecordTotalsFold(
-            TopicsFold topics, GroupsFold groups, UsageFold usage, AbortedRecordsFold aborted) {
+            TopicsFold topics,
+            GroupsFold groups,
+            UsageFold usage,
+            AccountsFold accounts,
+            AbortedRecordsFold aborted) {
+        this.accounts = accounts;
         this.aborted = aborted;
         this.topics = topics;
         this.groups = groups;
         this.usage = usage;
     }
 
-    public void apply(Event event) {
+    public void apply(Event event, HarmCauses causes) {
         switch (event) {
             case Event.ClientStarted e -> running.put(e.client(), e);
             case Event.ClientStopped e -> stopped(e);
-            case Event.ProducerProgressed e -> progressed(e);
+            case Event.ProducerProgressed e -> progressed(e, causes);
+            case Event.GroupMemberLeft e when e.why() instanceof Reason.MemberSessionTimedOut ->
+                    removed(e, causes);
             case Event.ResponseSent e when e.hasError() ->
                     Optional.ofNullable(producers.get(e.clientId()))
                             .ifPresent(it -> it.answered(e));
-            case Event.RecordsAppended e when !logs.isEmpty() -> appended(e);
+            case Event.RecordsAppended e -> appended(e, causes);
             case Event.SegmentDeleted e when topics.leads(e.node(), e.topic(), e.partition()) ->
                     log(new TopicPartition(e.topic(), e.partition())).deletion =
                             switch (e.why()) {
@@ -124,7 +156,7 @@ public final class RecordTotalsFold implements Copyable {
             case Event.ConsumerProgressed e -> progressed(e);
             case Event.OffsetCommitted e -> committed(e);
             case Event.LogStartMoved e when topics.leads(e.node(), e.topic(), e.partition()) ->
-                    deleted(e);
+                    deleted(e, causes);
             case Event.LogTransactionChanged e when e.transaction().isAborted() -> aborted(e);
             case Event.GroupDeleted e ->
                     logs.values().forEach(log -> log.readers.remove(e.group()));
@@ -140,17 +172,63 @@ public final class RecordTotalsFold implements Copyable {
         return logs.computeIfAbsent(id, _ -> new Log());
     }
 
-    private void progressed(Event.ProducerProgressed e) {
+    private void removed(Event.GroupMemberLeft e, HarmCauses causes) {
+        Snapshot.MemberView member = groups.member(e.group(), e.memberId());
+        if (member != null && running.containsKey(member.clientId())) {
+            Cause cause = causes.ofRemoval(e.group(), member.clientId());
+            removals.compute(
+                    member.clientId(),
+                    (_, _) -> cause == null ? null : new Removal(cause, e.atMs()));
+        }
+    }
+
+    /// The present cause of a producer's harm. A retry may come just after the end of a fault, so
+    /// without one the harm continues with its last cause.
+    private @Nullable Cause causeOf(
+            RecordTotals.Key key, Event e, Supplier<@Nullable Cause> present) {
+        Total known = totals.get(key);
+        Part last =
+                known == null
+                        ? null
+                        : known.parts().stream()
+                                .max(Comparator.comparingLong(Part::atMs))
+                                .orElse(null);
+        if (last != null && e.atMs() / CAUSE_KEPT_MS == last.atMs() / CAUSE_KEPT_MS) {
+            return last.cause();
+        }
+        Cause cause = present.get();
+        return cause == null && last != null && e.atMs() - last.atMs() < RecordTotals.STUCK_MS
+                ? last.cause()
+                : cause;
+    }
+
+    private void progressed(Event.ProducerProgressed e, HarmCauses causes) {
         ProducerStalls stalls = producers.computeIfAbsent(e.client(), _ -> new ProducerStalls());
         ProducerStalls.Failure failure = stalls.failure(e.atMs());
         RecordTotals.Key acknowledged = new RecordTotals.Key(Kind.ACKNOWLEDGED, e.client(), "");
         RecordTotals.Key failed = new RecordTotals.Key(Kind.FAILED, e.client(), "");
         add(acknowledged, growth(acknowledged, e.acknowledged()), e);
-        add(failed, growth(failed, e.failed()), failure.way(), failure.by(), e);
+        long gaveUp = growth(failed, e.failed());
+        Cause cause =
+                gaveUp == 0 || failure.way() == Way.UNKNOWN
+                        ? null
+                        : causeOf(failed, e, () -> causes.ofGivingUp(e.client()));
+        add(failed, gaveUp, new How(failure.way(), failure.by(), cause), e);
         add(new RecordTotals.Key(Kind.STORED_LATE, e.client(), ""), stalls.progressed(e), e);
     }
 
-    private void appended(Event.RecordsAppended e) {
+    private void appended(Event.RecordsAppended e, HarmCauses causes) {
+        WritesFold.Write write = accounts.write();
+        if (write != null && write.isAgain()) {
+            RecordTotals.Key key =
+                    new RecordTotals.Key(Kind.STORED_AGAIN, write.client(), e.topic());
+            Cause cause =
+                    causeOf(
+                            key,
+                            e,
+                            () -> causes.ofRetry(write.client(), write.id(), write.earlierNode()));
+            add(key, write.records(), new How(Way.UNANSWERED, "", cause), e);
+        }
         Log log = logs.get(new TopicPartition(e.topic(), e.partition()));
         if (log != null && topics.leads(e.node(), e.topic(), e.partition())) {
             for (Reader reader : log.readers.values()) {
@@ -204,11 +282,15 @@ public final class RecordTotalsFold implements Copyable {
                 !Objects.equals(duplicates.put(e.client(), e.duplicates()), e.duplicates())
                         && e.duplicates() > 0;
         boolean isInLog = by.isEmpty() && isOwn && !e.reads().isEmpty() && !shown.isShared();
+        Removal removal = way == Way.NOT_COMMITTED ? removals.get(by) : null;
+        Cause cause =
+                removal != null && e.atMs() - removal.atMs() < RecordTotals.RECENT_MS
+                        ? removal.cause()
+                        : null;
         add(
                 twice,
                 growth(twice, e.readTwice()),
-                isInLog ? Way.STORED_TWICE : way,
-                way == Way.RESET ? "" : by,
+                new How(isInLog ? Way.STORED_TWICE : way, way == Way.RESET ? "" : by, cause),
                 e);
     }
 
@@ -278,8 +360,7 @@ public final class RecordTotalsFold implements Copyable {
                     e.group(),
                     id,
                     new Range(firstUnread(e.group(), id), e.offset()),
-                    Way.RESET,
-                    "",
+                    () -> new How(Way.RESET, "", null),
                     e);
             if (e.offset() < groups.committed(e.group(), id)) {
                 log(id).reader(e.group()).again = Way.RESET;
@@ -289,7 +370,7 @@ public final class RecordTotalsFold implements Copyable {
         reader.highestCommit = Math.max(reader.highestCommit, e.offset());
     }
 
-    private void deleted(Event.LogStartMoved e) {
+    private void deleted(Event.LogStartMoved e, HarmCauses causes) {
         TopicPartition id = new TopicPartition(e.topic(), e.partition());
         for (String group : groups.readersOf(id)) {
             passOver(
@@ -297,8 +378,7 @@ public final class RecordTotalsFold implements Copyable {
                     group,
                     id,
                     new Range(firstUnread(group, id), e.logStartOffset()),
-                    log(id).deletion,
-                    "",
+                    () -> new How(log(id).deletion, "", causes.ofUnread(group, id)),
                     e);
         }
         log(id).deletion = Way.DELETED_ON_REQUEST;
@@ -309,6 +389,7 @@ public final class RecordTotalsFold implements Copyable {
         Event.ClientStarted start = running.remove(e.client());
         producers.remove(e.client());
         duplicates.remove(e.client());
+        removals.remove(e.client());
         if (e.crashed()) {
             logs.values().stream()
                     .flatMap(log -> log.readers.values().stream())
@@ -330,8 +411,7 @@ public final class RecordTotalsFold implements Copyable {
                                             Math.min(
                                                     got.position(),
                                                     groups.committed(start.group(), got.id()))),
-                                    Way.COMMITTED_FIRST,
-                                    e.client(),
+                                    () -> new How(Way.COMMITTED_FIRST, e.client(), null),
                                     e));
         }
     }
@@ -347,13 +427,7 @@ public final class RecordTotalsFold implements Copyable {
     /// Counts the records at some offsets, if they are in the log and have not been read or
     /// counted.
     private void passOver(
-            Kind kind,
-            String group,
-            TopicPartition id,
-            Range offsets,
-            Way way,
-            String by,
-            Event e) {
+            Kind kind, String group, TopicPartition id, Range offsets, Supplier<How> how, Event e) {
         PartitionView partition = topics.partition(id);
         ReplicaView log = partition == null ? null : partition.log(partition.leader());
         if (log == null) {
@@ -367,8 +441,7 @@ public final class RecordTotalsFold implements Copyable {
             add(
                     new RecordTotals.Key(kind, group, id.topic()),
                     to - from - log.markersFrom(from) + log.markersFrom(to),
-                    way,
-                    by,
+                    how.get(),
                     e);
         }
     }
@@ -386,24 +459,30 @@ public final class RecordTotalsFold implements Copyable {
     }
 
     private void add(RecordTotals.Key key, long records, Event e) {
-        add(key, records, Way.UNKNOWN, "", e);
+        add(key, records, How.UNKNOWN, e);
     }
 
     /// The members of a group report one after the other. So the way may come with a later report
     /// than the records, and an unknown way continues a known one.
-    private void add(RecordTotals.Key key, long records, Way way, String by, Event e) {
+    private void add(RecordTotals.Key key, long records, How how, Event e) {
         Total known = totals.get(key);
         boolean isRecent = known != null && e.atMs() - known.atMs() < RecordTotals.RECENT_MS;
         Total next;
         if (known == null) {
-            next = new Total(records, e.atMs(), records, way, by);
+            next = begun(0, records, how, e.atMs());
         } else if (records == 0) {
             next =
                     isRecent && known.way() == Way.UNKNOWN && key.kind() == Kind.READ_TWICE
-                            ? new Total(known.records(), known.atMs(), known.latest(), way, by)
+                            ? begun(
+                                    known.records() - known.latest(),
+                                    known.latest(),
+                                    how,
+                                    known.atMs())
                             : known;
         } else {
-            boolean isSame = way == Way.UNKNOWN || (way == known.way() && by.equals(known.by()));
+            boolean isSame =
+                    how.way == Way.UNKNOWN || (how.way == known.way() && how.by.equals(known.by()));
+            Cause cause = how.way == Way.UNKNOWN ? known.parts().getLast().cause() : how.cause;
             next =
                     isRecent && isSame && !key.kind().isRecovery()
                             ? new Total(
@@ -411,13 +490,41 @@ public final class RecordTotalsFold implements Copyable {
                                     e.atMs(),
                                     known.latest() + records,
                                     known.way(),
-                                    known.by())
-                            : new Total(known.records() + records, e.atMs(), records, way, by);
+                                    known.by(),
+                                    with(known.parts(), new Part(cause, records, e.atMs())))
+                            : begun(known.records(), records, how, e.atMs());
         }
         if (known == null ? records != 0 && totals.size() < TOTALS_MAX : !next.equals(known)) {
             totals.put(key, next);
             view = null;
         }
+    }
+
+    private static Total begun(long earlier, long records, How how, long atMs) {
+        return new Total(
+                earlier + records,
+                atMs,
+                records,
+                how.way,
+                how.by,
+                List.of(new Part(how.cause, records, atMs)));
+    }
+
+    private static List<Part> with(List<Part> parts, Part more) {
+        List<Part> all = new ArrayList<>(parts);
+        for (int i = 0; i < all.size(); i++) {
+            Cause cause = all.get(i).cause();
+            if (cause == null
+                    ? more.cause() == null
+                    : more.cause() != null && cause.text().equals(more.cause().text())) {
+                all.set(
+                        i,
+                        new Part(more.cause(), all.get(i).records() + more.records(), more.atMs()));
+                return List.copyOf(all);
+            }
+        }
+        all.add(more);
+        return List.copyOf(all.subList(Math.max(0, all.size() - PARTS_MAX), all.size()));
     }
 
     public RecordTotals view() {

@@ -25,7 +25,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /// Topics, partitions and their logs.
 ///
@@ -220,8 +219,8 @@ public final class TopicsFold implements Copyable {
         change(event.topic(), event.partition(), event.node(), replica -> replica.opened(event));
     }
 
-    /// @param writer gives the client whose records a leader has appended; empty for none
-    public void appended(Event.RecordsAppended event, Supplier<String> writer) {
+    /// @param writer the client whose records a leader has appended; empty for none
+    public void appended(Event.RecordsAppended event, String writer) {
         Topic topic = topics.get(event.topic());
         boolean isOfLeader = topic != null && topic.partition(event.partition()).isOfLeader(event);
         change(event.topic(), event.partition(), event.node(), replica -> replica.appended(event));
@@ -233,7 +232,7 @@ public final class TopicsFold implements Copyable {
                 recordsAppended += count;
                 appendRate.add(event.atMs(), count);
                 if (partition.leader() == event.node()) {
-                    partition.written(writer.get(), event);
+                    partition.written(writer, event);
                 }
             }
             partition.appended(event.atMs(), count, event.batches(), event.bytes());

@@ -26,7 +26,7 @@ public final class UsageFold implements Copyable {
     private final GroupsFold groups;
     private final AccountsFold accounts;
     private final Map<String, ClientActivityFold> clients = new LinkedHashMap<>();
-    private final SplitKeysFold keys = new SplitKeysFold();
+    private final KeysFold keys = new KeysFold();
     private final LossesFold losses;
     private final MemberSessionsFold sessions = new MemberSessionsFold();
     private long completeFromMs;
@@ -57,6 +57,7 @@ public final class UsageFold implements Copyable {
                 sessions.ended(e.client(), e.atMs());
             }
             case Event.GroupChanged e -> sessions.changed(e);
+            case Event.ProducerProgressed e -> e.newest().forEach(each -> keys.named(each.key()));
             case Event.RequestReceived e when e.fromNode() == Event.OUTSIDE -> requested(e);
             case Event.ResponseSent e when e.toNode() == Event.OUTSIDE ->
                     with(e.clientId(), client -> answered(client, e));
@@ -117,15 +118,13 @@ public final class UsageFold implements Copyable {
                     }
                 }
                 case ACKNOWLEDGED -> {
-                    for (long key : use.keys()) {
-                        keys.written(
-                                key,
-                                new Usage.KeyPlace(
-                                        answer.clientId(),
-                                        id,
-                                        topics.partitions(id.topic()),
-                                        answer.atMs()));
-                    }
+                    keys.written(
+                            use,
+                            new Usage.KeyPlace(
+                                    answer.clientId(),
+                                    id,
+                                    topics.partitions(id.topic()),
+                                    answer.atMs()));
                     losses.acknowledged(answer.node(), id, answer.clientId(), client.acks(), use);
                 }
             }
@@ -165,6 +164,11 @@ public final class UsageFold implements Copyable {
         losses.compareLostAgain(nowMs);
     }
 
+    /// Call it after [#timePassed].
+    public void explainLosses(HarmCauses causes) {
+        losses.explainNew(causes);
+    }
+
     /// Whether a group has only programs from outside, and each of them has stayed in it for as
     /// long as it ran.
     public boolean hasOnlySteadyPrograms(String group) {
@@ -195,6 +199,7 @@ public final class UsageFold implements Copyable {
                 Collections.unmodifiableMap(all),
                 sessions.view(nowMs),
                 keys.view(),
+                keys.spreads(),
                 losses.view(hasAudit),
                 refusals,
                 settings,

@@ -10,7 +10,6 @@ import dev.vitrine.support.text.Message;
 
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
 
 /// One sentence on what happened in the cluster, and why: the short form of a
@@ -126,13 +125,5 @@ public record News(Kind kind, Message text, List<ClusterChange> changes, Optiona
                         then.isr().contains(node)
                                 ? partition.isr().contains(node) && now.isUp(node)
                                 : !partition.isr().contains(node));
-    }
-
-    /// The most important news of the last moment at which there was any.
-    ///
-    /// @param all oldest first
-    public static Optional<News> latest(List<News> all) {
-        long fromMs = all.isEmpty() ? 0 : all.getLast().atMs() - NewsFeed.MOMENT_MS;
-        return all.reversed().stream().takeWhile(each -> each.atMs() >= fromMs).max(BY_IMPORTANCE);
     }
 }

@@ -20,6 +20,8 @@ public record Outcome(Kind kind, Message text, Message more, List<Subject> subje
         CLUSTER_BACK,
         /// A broker runs again. The subjects are the others that do not.
         STILL_DOWN,
+        /// A static member has its partitions again, and its group has not rebalanced.
+        SAME_PLACE,
         SETTINGS,
         OFFSETS,
         REPLICAS,

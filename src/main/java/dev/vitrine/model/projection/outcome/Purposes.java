@@ -6,6 +6,8 @@ import dev.vitrine.model.projection.snapshot.LastAction;
 import dev.vitrine.model.projection.snapshot.RecordTotals;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.model.projection.snapshot.Snapshot.GroupView;
+import dev.vitrine.model.projection.snapshot.Snapshot.MemberView;
 import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.model.projection.snapshot.Snapshot.TopicView;
 import dev.vitrine.model.projection.snapshot.Subject;
@@ -27,7 +29,7 @@ record Purposes(LastAction action, Snapshot now) {
     /// Empty while it is not reached.
     Optional<Outcome> find() {
         return switch (action.kind()) {
-            case START -> stillDown();
+            case START -> stillDown().or(this::samePlace);
             case RESTART -> restarted();
             case CONFIGURE -> topicSettings();
             case CONFIGURE_AT_START ->
@@ -86,6 +88,48 @@ record Purposes(LastAction action, Snapshot now) {
                                 Message.EMPTY,
                                 down.stream().<Subject>map(Subject.OfNode::new).toList(),
                                 action.ended().atMs()));
+    }
+
+    private Optional<Outcome> samePlace() {
+        ClientView client = now.client(action.name());
+        GroupView group =
+                client == null || !client.settings().containsKey("group.instance.id")
+                        ? null
+                        : now.group(client.group());
+        if (client == null || group == null || group.state().isRebalancing()) {
+            return Optional.empty();
+        }
+        List<MemberView> earlier =
+                action.before().groups().stream()
+                        .filter(each ->
+                                each.name().equals(group.name())
+                                        && each.generation() == group.generation())
+                        .flatMap(each -> each.members().stream())
+                        .toList();
+        boolean isBack =
+                group.members().stream()
+                        .filter(each ->
+                                each.clientId().equals(client.name())
+                                        && !each.assignment().isEmpty()
+                                        && !now.usage().vanished().containsKey(each.memberId()))
+                        .anyMatch(each ->
+                                earlier.stream()
+                                        .anyMatch(
+                                                was -> was.assignment().equals(each.assignment())));
+        return isBack
+                ? Optional.of(
+                        new Outcome(
+                                Kind.SAME_PLACE,
+                                Message.of(
+                                        "%s has its partitions again without a rebalance, because"
+                                                + " it has a group.instance.id.",
+                                        client.name()),
+                                Message.EMPTY,
+                                List.of(
+                                        new Subject.OfClient(client.name()),
+                                        new Subject.OfGroup(group.name())),
+                                action.ended().atMs()))
+                : Optional.empty();
     }
 
     private static Map<String, String> changed(

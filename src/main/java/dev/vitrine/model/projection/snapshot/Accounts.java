@@ -11,11 +11,13 @@ import java.util.Optional;
 /// @param all by the name that the stage shows
 /// @param subscriptions the topics by member id, as far as they are known
 /// @param aheadSinceMs since when a group has had the record at its committed offset
+/// @param owners the client that has last asked for each transactional id
 public record Accounts(
         Map<String, ClientAccount> all,
         Map<String, List<String>> subscriptions,
-        Map<Commit, Long> aheadSinceMs) {
-    public static final Accounts NONE = new Accounts(Map.of(), Map.of(), Map.of());
+        Map<Commit, Long> aheadSinceMs,
+        Map<String, String> owners) {
+    public static final Accounts NONE = new Accounts(Map.of(), Map.of(), Map.of(), Map.of());
 
     public record Commit(String group, TopicPartition id) {}
 

@@ -5,6 +5,8 @@ import dev.vitrine.engine.event.TopicPartition;
 
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /// What the brokers have seen of one client, in all its starts.
 ///
@@ -12,7 +14,7 @@ import java.util.Map;
 /// @param software the library with its version; empty if it names none
 /// @param declared the values of each setting, by its name in Kafka's Java client
 /// @param subscribed the topics of its newest subscription in each group
-/// @param written the acknowledged records
+/// @param tallies by partition
 /// @param errors how many answers had each, by texts such as `NOT_ENOUGH_REPLICAS (Produce)`
 /// @param departures how often it ceased to be a member for each reason
 /// @param sinceMs its first connection
@@ -24,8 +26,7 @@ public record ClientAccount(
         List<String> subscribedEarlier,
         List<TopicPartition> assigned,
         Map<Count, Long> counts,
-        Map<TopicPartition, Long> written,
-        Map<TopicPartition, Fetched> fetched,
+        Map<TopicPartition, Tally> tallies,
         Map<String, Long> errors,
         Map<Reason, Long> departures,
         long sinceMs,
@@ -43,6 +44,8 @@ public record ClientAccount(
         PRODUCER_ID_WAIT_MS,
         /// Those that stored records.
         PRODUCE_REQUESTS,
+        /// The sum of its tallies. It includes records whose partition no event names, like
+        /// [#FETCHED].
         WRITTEN,
         /// Requests whose records were made just after the answer before.
         AFTER_ANSWER,
@@ -70,11 +73,21 @@ public record ClientAccount(
         ABORTED_TRANSACTIONS
     }
 
-    /// @param first the offset of its first fetch
-    /// @param next the offset after the last record that it got
-    /// @param repeats how often it went back, and got records again
-    /// @param repeatedFrom where it last did that
-    public record Fetched(long first, long next, long repeats, long repeatedFrom) {}
+    /// The tallies of the partitions in which it has stored records.
+    public Map<TopicPartition, Tally> written() {
+        return where(each -> each.stored() > 0);
+    }
+
+    /// The tallies of the partitions that it has fetched.
+    public Map<TopicPartition, Tally> fetched() {
+        return where(each -> each.reads() != null);
+    }
+
+    private Map<TopicPartition, Tally> where(Predicate<Tally> isWanted) {
+        Map<TopicPartition, Tally> wanted = new TreeMap<>(tallies);
+        wanted.values().removeIf(isWanted.negate());
+        return wanted;
+    }
 
     public long count(Count count) {
         return counts.getOrDefault(count, 0L);

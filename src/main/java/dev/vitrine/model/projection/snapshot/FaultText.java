@@ -1,6 +1,7 @@
 package dev.vitrine.model.projection.snapshot;
 
 import dev.vitrine.model.fault.Fault;
+import dev.vitrine.model.fault.FaultCause;
 import dev.vitrine.model.fault.FaultSyntaxException;
 import dev.vitrine.model.projection.snapshot.Snapshot.Severity;
 import dev.vitrine.support.text.Message;
@@ -53,6 +54,12 @@ public record FaultText(IntFunction<Message> names) {
     /// A sentence without its capital letter and full stop.
     public Message of(Fault fault) {
         return fault.description(names).sentence();
+    }
+
+    /// How a sentence names a fault that does harm. A repair has only its sentence.
+    public FaultCause asCause(Fault fault) {
+        FaultCause cause = fault.asCause(names);
+        return cause == null ? new FaultCause(of(fault), of(fault), Message.EMPTY) : cause;
     }
 
     /// Whether the user dropped a frame, not a lasting [Fault.Drop].

@@ -11,22 +11,35 @@ import java.util.Map;
 /// What explains a wait, and the rest of a snapshot does not show.
 ///
 /// @param linkFaults the cuts, holds, delays, drops and chosen errors in effect, oldest first
+/// @param machineFaults the newest fault of each kind for the disk and the clock of each node,
+///   until it is repaired
 /// @param joining the clients whose JoinGroup request has no answer yet, each with the node that
 ///   took it; at most [SnapshotLimits#CLIENTS_MAX]
 /// @param minInSync `min.insync.replicas` of the topics that have no value of their own
 /// @param injected the newest answer with an injected error, for each client that has just got one
 public record Obstacles(
         List<LinkFault> linkFaults,
+        List<MachineFault> machineFaults,
         Map<String, Integer> joining,
         String minInSync,
         Timeouts timeouts,
         Map<String, Event.ResponseSent> injected,
         Throttling throttling) {
     public static final Obstacles NONE =
-            new Obstacles(List.of(), Map.of(), "1", Timeouts.NONE, Map.of(), Throttling.NONE);
+            new Obstacles(
+                    List.of(), List.of(), Map.of(), "1", Timeouts.NONE, Map.of(), Throttling.NONE);
 
     /// @param change the number of the [ClusterChange] that began it
     public record LinkFault(Fault.OfLinks fault, long change, long sinceMs) {}
+
+    /// @param change the number of the [ClusterChange] that began it
+    /// @param jumpMs by how much it has changed the clock of the running process
+    public record MachineFault(Fault.OfMachine fault, long change, long sinceMs, long jumpMs) {
+        /// The time of a process never runs backwards. It waits until the clock has caught up.
+        public boolean stopsTime(long nowMs) {
+            return nowMs < sinceMs - jumpMs;
+        }
+    }
 
     public boolean isJoining(String client, int coordinator) {
         return Integer.valueOf(coordinator).equals(joining.get(client));

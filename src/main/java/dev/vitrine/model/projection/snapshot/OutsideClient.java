@@ -11,7 +11,7 @@ import java.util.Map;
 /// @param writes the topics that it has sent records for, by name, at most
 ///   [SnapshotLimits#CLIENT_TOPICS_MAX]
 /// @param reads the topics that it has fetched or was assigned, likewise
-/// @param written the records that brokers acknowledged; with acks=0 those that they received
+/// @param written the records that leaders have stored, also without an answer
 /// @param read the records that it has fetched, also aborted ones. Its program may have got fewer
 /// @param acks of its newest Produce request: `0`, `1` or `all`; empty before the first
 /// @param isIdempotent whether its batches have a producer id

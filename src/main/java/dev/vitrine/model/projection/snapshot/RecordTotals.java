@@ -1,6 +1,9 @@
 package dev.vitrine.model.projection.snapshot;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /// What has happened to records since the first event.
@@ -25,6 +28,8 @@ public record RecordTotals(Map<Key, Total> all) {
         ABORTED,
         /// They were stuck, and were then acknowledged.
         STORED_LATE,
+        /// Of any producer: it sent them again, and a leader stored them again.
+        STORED_AGAIN,
         /// Of a group, like all below.
         DELETED_UNREAD,
         SKIPPED,
@@ -69,7 +74,18 @@ public record RecordTotals(Map<Key, Total> all) {
 
     /// @param atMs when it last changed
     /// @param latest how many of them came lately, all in the same way
-    public record Total(long records, long atMs, long latest, Way way, String by) {}
+    /// @param parts the latest ones by their causes, in the order in which these began to do harm
+    public record Total(
+            long records, long atMs, long latest, Way way, String by, List<Part> parts) {
+        public Total withCounts(long all, long ofLately) {
+            return new Total(all, atMs, ofLately, way, by, parts);
+        }
+    }
+
+    /// Records that one cause has harmed.
+    ///
+    /// @param cause as it was at that time; null if only the [Way] is known
+    public record Part(@Nullable Cause cause, long records, long atMs) {}
 
     /// Of all producers or groups.
     public long of(Kind kind) {
@@ -94,14 +110,7 @@ public record RecordTotals(Map<Key, Total> all) {
             Total then = before.all.get(key);
             long more = total.records - (then == null ? 0 : then.records);
             if (more > 0) {
-                grown.put(
-                        key,
-                        new Total(
-                                more,
-                                total.atMs,
-                                Math.min(more, total.latest),
-                                total.way,
-                                total.by));
+                grown.put(key, total.withCounts(more, Math.min(more, total.latest)));
             }
         });
         return new RecordTotals(grown);

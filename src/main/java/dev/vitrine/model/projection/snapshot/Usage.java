@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 /// @param clients by name, in the order of their arrival
 /// @param vanished by member id
 /// @param splitKeys at most one for each topic
+/// @param spreads by topic
 /// @param losses the sum for each client and partition
 /// @param refusals the newest of each client, while its cause lasts
 /// @param settings of the brokers, without Kafka's defaults
@@ -25,6 +26,7 @@ public record Usage(
         Map<String, ClientActivity> clients,
         Map<String, Vanished> vanished,
         List<SplitKey> splitKeys,
+        Map<String, Spread> spreads,
         List<Loss> losses,
         List<Refused> refusals,
         Map<String, String> settings,
@@ -35,6 +37,7 @@ public record Usage(
                     Map.of(),
                     Map.of(),
                     List.of(),
+                    Map.of(),
                     List.of(),
                     List.of(),
                     Map.of(),
@@ -60,6 +63,19 @@ public record Usage(
     /// One key was written to two partitions.
     public record SplitKey(KeyPlace first, KeyPlace second) {}
 
+    /// Where the newest records of a topic went.
+    ///
+    /// @param hotKey null unless more than half of them have one key
+    public record Spread(
+            int records, Map<TopicPartition, Integer> byPartition, @Nullable HotKey hotKey) {
+        public double shareOf(TopicPartition id) {
+            return byPartition.getOrDefault(id, 0) / (double) Math.max(1, records);
+        }
+    }
+
+    /// @param name empty unless a producer of the app has sent it. Events have only hashes of keys
+    public record HotKey(TopicPartition id, String name) {}
+
     /// Records that a leader acknowledged, and that the present leader does not have.
     ///
     /// @param records 0 while the logs lack some that the audit has not counted yet
@@ -67,6 +83,7 @@ public record Usage(
     /// @param way of the newest of them
     /// @param node the broker that `way` speaks of
     /// @param atMs when their number last grew
+    /// @param cause the fault that kept their leader from the controller; null for none
     public record Loss(
             String client,
             boolean isInApp,
@@ -75,7 +92,8 @@ public record Usage(
             String acks,
             Way way,
             int node,
-            long atMs) {
+            long atMs,
+            @Nullable Cause cause) {
         /// Why the leader does not have them.
         public enum Way {
             /// It had them, and lost its power before it flushed them.

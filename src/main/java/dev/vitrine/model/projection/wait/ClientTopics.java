@@ -1,6 +1,7 @@
 package dev.vitrine.model.projection.wait;
 
 import dev.vitrine.engine.event.TopicPartition;
+import dev.vitrine.model.projection.snapshot.Cause;
 import dev.vitrine.model.projection.snapshot.ClusterChange.Kind;
 import dev.vitrine.model.projection.snapshot.OutsideClient;
 import dev.vitrine.model.projection.snapshot.RequestApi;

@@ -4,6 +4,7 @@ import static dev.vitrine.model.projection.wait.PartitionWaits.reason;
 
 import dev.vitrine.engine.config.QuotaKey;
 import dev.vitrine.engine.event.TopicPartition;
+import dev.vitrine.model.projection.snapshot.Cause;
 import dev.vitrine.model.projection.snapshot.ClientActivity;
 import dev.vitrine.model.projection.snapshot.ClientMetadata;
 import dev.vitrine.model.projection.snapshot.ClusterChange;
@@ -27,6 +28,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /// Why a consumer or a whole group waits at one moment.
 public record ConsumerWaits(
@@ -59,10 +61,22 @@ public record ConsumerWaits(
                         consumer.consumed() == null ? 0 : consumer.consumed().consumed());
     }
 
-    private static Message progress(GroupView group) {
-        return group.isLagKnown()
+    /// A partition without a commit has no lag, not a lag of 0.
+    private Message progress(GroupView group) {
+        if (!group.isLagKnown()) {
+            return Message.of("The group %s has no committed offset.", group.name());
+        }
+        List<PartitionView> without =
+                group.lags().stream()
+                        .filter(each -> each.committed() == Lag.UNKNOWN && each.highWatermark() > 0)
+                        .flatMap(each -> Stream.ofNullable(snapshot.partition(each.id())))
+                        .toList();
+        return without.isEmpty()
                 ? Message.of("The group %s has a lag of %s.", group.name(), group.totalLag())
-                : Message.of("The group %s has no committed offset.", group.name());
+                : Message.of(
+                        "The group %s has no commit for %s. In its other partitions, the lag is"
+                                + " %s.",
+                        group.name(), NameLists.ofPartitions(snapshot, without), group.totalLag());
     }
 
     /// Whether the group waits, with the reasons.
@@ -115,7 +129,9 @@ public record ConsumerWaits(
                         .orElse(0);
         return List.of(
                 State.of(text, about, List.of())
-                        .rootedIn(Cause.of(Cause.Kind.CLIENT_PAUSED, text, "", sinceMs, about)));
+                        .rootedIn(
+                                Cause.of(Cause.Kind.CLIENT_PAUSED, text, "", sinceMs, about)
+                                        .later(Message.of("%s was paused", consumer.name()))));
     }
 
     /// Why one consumer gets no records of a partition that it reads.

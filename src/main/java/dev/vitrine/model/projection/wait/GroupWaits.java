@@ -3,6 +3,7 @@ package dev.vitrine.model.projection.wait;
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.model.projection.account.Library;
 import dev.vitrine.model.projection.cause.CauseChain;
+import dev.vitrine.model.projection.snapshot.Cause;
 import dev.vitrine.model.projection.snapshot.ChangeEffect;
 import dev.vitrine.model.projection.snapshot.ClusterChange;
 import dev.vitrine.model.projection.snapshot.ClusterChange.Kind;
@@ -50,7 +51,7 @@ public record GroupWaits(Snapshot snapshot, NodeWaits nodes, PartitionWaits part
     }
 
     /// Why a client gets no answer from the coordinator of its group.
-    List<Wait> ofLink(String client, String group) {
+    public List<Wait> ofLink(String client, String group) {
         PartitionView offsets = partitions.coordinating(OffsetsTopic.NAME, group);
         if (offsets == null || offsets.isOffline()) {
             return List.of();
@@ -200,11 +201,12 @@ public record GroupWaits(Snapshot snapshot, NodeWaits nodes, PartitionWaits part
                         : snapshot.atMs() < lateMs
                                 ? null
                                 : Cause.of(
-                                        Cause.Kind.MEMBER_LATE,
-                                        Message.of("%s holds up a rebalance", name),
-                                        limit,
-                                        lateMs,
-                                        new Subject.OfClient(name));
+                                                Cause.Kind.MEMBER_LATE,
+                                                Message.of("%s holds up a rebalance", name),
+                                                limit,
+                                                lateMs,
+                                                new Subject.OfClient(name))
+                                        .later(Message.of("%s held up a rebalance", name));
         return List.of(
                 new State(
                         text,
@@ -216,7 +218,7 @@ public record GroupWaits(Snapshot snapshot, NodeWaits nodes, PartitionWaits part
 
     private Cause goneCause(MemberView member) {
         Usage.Vanished gone = snapshot.usage().vanished().get(member.memberId());
-        return Cause.ofGone(snapshot, member.clientId(), gone == null ? 0 : gone.sinceMs());
+        return Causes.ofGone(snapshot, member.clientId(), gone == null ? 0 : gone.sinceMs());
     }
 
     private String session(MemberView member) {
@@ -236,7 +238,7 @@ public record GroupWaits(Snapshot snapshot, NodeWaits nodes, PartitionWaits part
                                         Message.of("it has no members"),
                                         new Subject.OfGroup(group.name()),
                                         List.of())
-                                .rootedIn(Cause.ofGone(snapshot, last.name(), last.leftMs())))
+                                .rootedIn(Causes.ofGone(snapshot, last.name(), last.leftMs())))
                 .toList();
     }
 
@@ -285,13 +287,17 @@ public record GroupWaits(Snapshot snapshot, NodeWaits nodes, PartitionWaits part
                 Library.of(snapshot, group.members().getFirst().clientId()).spell(METADATA_AGE);
         Cause root =
                 Cause.of(
-                        Cause.Kind.NEW_PARTITION,
-                        Message.of(
-                                "no member has asked for metadata since partitions were added to"
-                                        + " %s",
-                                partition.id().topic()),
-                        age,
-                        addedAtMs);
+                                Cause.Kind.NEW_PARTITION,
+                                Message.of(
+                                        "no member has asked for metadata since partitions were"
+                                                + " added to %s",
+                                        partition.id().topic()),
+                                age,
+                                addedAtMs)
+                        .later(
+                                Message.of(
+                                        "no member had heard of the new partitions of %s",
+                                        partition.id().topic()));
         return List.of(
                 new State(
                         Message.of("%s is new, and has no reader yet", partition.id()),

@@ -8,6 +8,7 @@ import dev.vitrine.model.fault.LinkEnd;
 import dev.vitrine.model.fault.Links;
 import dev.vitrine.model.fault.Route;
 import dev.vitrine.model.projection.cause.CauseChain;
+import dev.vitrine.model.projection.snapshot.Cause;
 import dev.vitrine.model.projection.snapshot.ClusterChange;
 import dev.vitrine.model.projection.snapshot.ClusterChange.Kind;
 import dev.vitrine.model.projection.snapshot.FaultText;
@@ -26,10 +27,17 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /// Why nodes, links and the controllers do not work at one moment. Each method returns an empty
 /// list for something that works.
 public final class NodeWaits {
+    /// A faster disk is never named as a cause.
+    private static final int SLOW_MS_MIN = 100;
+
+    /// A node acts on the jump of its clock within this time.
+    private static final long JUMP_MS = 2_000;
+
     private static final Subject CLUSTER = new Subject.OfCluster();
 
     private final Snapshot snapshot;
@@ -68,7 +76,7 @@ public final class NodeWaits {
     private List<Wait> whyStalled(int id) {
         Subject about = new Subject.OfNode(id);
         NodeView node = snapshot.node(id);
-        Cause root = node == null ? null : Cause.ofStalled(snapshot, node);
+        Cause root = node == null ? null : Causes.ofStalled(snapshot, node);
         Message text =
                 Message.of(isPaused(id) ? "node %s is paused" : "node %s is not running", id);
         return List.of(
@@ -135,8 +143,52 @@ public final class NodeWaits {
                 : List.of(Wait.State.of(text, new Subject.OfClient(client), causes));
     }
 
+    /// Whether a fault stops requests on their way to a broker. Other faults stop only the answers.
+    public boolean stopsRequests(LinkEnd asker, int broker, RequestApi api) {
+        LinkEnd asked = LinkEnd.of(broker);
+        return !faults(
+                        new RequestApi[] {api},
+                        (links, key) ->
+                                links.isCut(asker, asked)
+                                        || links.isHeld(key, asker, asked, false, false)
+                                        || links.drop(key, asker, asked, false) != null)
+                .isEmpty();
+    }
+
+    /// The faults of its machine that make a running node late: a slow disk, and a time that stands
+    /// still.
+    public List<Wait> slowed(int id) {
+        return ofMachine(
+                id,
+                each ->
+                        each.stopsTime(snapshot.atMs())
+                                || (each.fault() instanceof Fault.SlowDisk(int _, int ms)
+                                        && ms >= SLOW_MS_MIN));
+    }
+
+    /// A clock that has just jumped ahead. That ends the sessions and time-outs which its node
+    /// watches.
+    public List<Wait> jumped(int id) {
+        return ofMachine(
+                id, each -> each.jumpMs() > 0 && snapshot.atMs() - each.sinceMs() < JUMP_MS);
+    }
+
+    /// A damaged batch in a node's log.
+    List<Wait> damaged(int id, TopicPartition log) {
+        return ofMachine(
+                id,
+                each -> each.fault().equals(new Fault.Corrupt(id, log.topic(), log.partition())));
+    }
+
+    private List<Wait> ofMachine(int id, Predicate<Obstacles.MachineFault> doesHarm) {
+        return snapshot.diagnostics().obstacles().machineFaults().stream()
+                .filter(each -> each.fault().node() == id && doesHarm.test(each))
+                .map(each -> cause(each.fault(), each.change(), Causes.ofFault(snapshot, each)))
+                .toList();
+    }
+
     /// The faults that delay requests to a broker, or their answers.
-    List<Wait> delayed(LinkEnd asker, int broker, RequestApi... apis) {
+    public List<Wait> delayed(LinkEnd asker, int broker, RequestApi... apis) {
         LinkEnd asked = LinkEnd.of(broker);
         return faults(
                 apis,
@@ -161,12 +213,15 @@ public final class NodeWaits {
         boolean isOn(Links links, int apiKey);
     }
 
-    private Wait cause(LinkFault fault) {
-        ClusterChange change = CauseChain.find(snapshot.diagnostics().changes(), fault.change());
-        Cause root = Cause.ofFault(snapshot, fault);
+    private Wait cause(LinkFault link) {
+        return cause(link.fault(), link.change(), Causes.ofFault(snapshot, link));
+    }
+
+    private Wait cause(Fault fault, long number, Cause root) {
+        ClusterChange change = CauseChain.find(snapshot.diagnostics().changes(), number);
         return change != null
                 ? new Wait.Change(change, root)
-                : Wait.State.of(FaultText.in(snapshot).of(fault.fault()), CLUSTER, List.of())
+                : Wait.State.of(FaultText.in(snapshot).of(fault), CLUSTER, List.of())
                         .rootedIn(root);
     }
 

@@ -2,11 +2,15 @@ package dev.vitrine.model.projection.wait;
 
 import dev.vitrine.engine.event.Event.LogTransaction;
 import dev.vitrine.engine.event.TransactionState;
+import dev.vitrine.model.fault.LinkEnd;
 import dev.vitrine.model.projection.account.Library;
 import dev.vitrine.model.projection.fold.SettingsFold;
 import dev.vitrine.model.projection.fold.TopicsFold;
+import dev.vitrine.model.projection.snapshot.Cause;
 import dev.vitrine.model.projection.snapshot.ClusterChange.Kind;
 import dev.vitrine.model.projection.snapshot.OffsetsTopic;
+import dev.vitrine.model.projection.snapshot.RecordTotals;
+import dev.vitrine.model.projection.snapshot.RequestApi;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
@@ -25,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Why writing to a partition or reading from it waits at one moment. The texts leave out the
 /// partition's name; [#ofEach] adds it.
@@ -141,8 +144,7 @@ public record PartitionWaits(Snapshot snapshot, NodeWaits nodes) {
         List<Integer> candidates = candidates(partition);
         List<Wait> causes = new ArrayList<>();
         for (int replica : candidates.isEmpty() ? partition.replicas() : candidates) {
-            causes.addAll(
-                    nodes.works(replica) ? nodes.noControllerFor(replica) : nodes.stalled(replica));
+            causes.addAll(nodes.works(replica) ? whyNotHeard(replica) : nodes.stalled(replica));
         }
         if (causes.isEmpty()) {
             return nodes.last(Kind.LEADER, subject(partition));
@@ -152,6 +154,12 @@ public record PartitionWaits(Snapshot snapshot, NodeWaits nodes) {
             causes.add(whyNoUncleanElection(partition));
         }
         return causes.stream().distinct().toList();
+    }
+
+    /// Why the controller does not hear from a running broker in time.
+    private List<Wait> whyNotHeard(int broker) {
+        List<Wait> none = nodes.noControllerFor(broker);
+        return none.isEmpty() ? nodes.slowed(broker) : none;
     }
 
     private State whyNoUncleanElection(PartitionView partition) {
@@ -235,11 +243,29 @@ public record PartitionWaits(Snapshot snapshot, NodeWaits nodes) {
                         State.of(
                                 Message.of("broker %s is not back in the ISR yet", replica),
                                 new Subject.OfNode(replica),
-                                Stream.of(partition.leader(), replica)
-                                        .flatMap(each -> nodes.noControllerFor(each).stream())
-                                        .distinct()
-                                        .toList()));
+                                whyLate(partition, replica)));
             }
+        }
+        return causes.stream().distinct().toList();
+    }
+
+    /// Why a follower that can copy does not come back. One that has just started needs some time
+    /// anyway.
+    private List<Wait> whyLate(PartitionView partition, int follower) {
+        int leader = partition.leader();
+        List<Wait> causes = new ArrayList<>(nodes.noControllerFor(leader));
+        causes.addAll(nodes.noControllerFor(follower));
+        Snapshot.NodeView node = snapshot.node(follower);
+        if (causes.isEmpty()
+                && node != null
+                && snapshot.atMs() - node.sinceMs() >= RecordTotals.STUCK_MS) {
+            causes.addAll(nodes.slowed(follower));
+            causes.addAll(nodes.slowed(leader));
+            causes.addAll(nodes.delayed(LinkEnd.of(follower), leader, RequestApi.FETCH));
+            causes.addAll(nodes.jumped(leader));
+            causes.addAll(nodes.jumped(snapshot.controller().node()));
+            causes.addAll(nodes.slowed(snapshot.controller().node()));
+            causes.addAll(nodes.damaged(leader, partition.id()));
         }
         return causes.stream().distinct().toList();
     }
@@ -248,7 +274,7 @@ public record PartitionWaits(Snapshot snapshot, NodeWaits nodes) {
 
     /// The partition whose leader coordinates a group or a transactional id; null before its
     /// internal topic is there.
-    @Nullable PartitionView coordinating(String topic, String key) {
+    public @Nullable PartitionView coordinating(String topic, String key) {
         TopicView internal = snapshot.topic(topic);
         return internal == null || internal.partitions().isEmpty()
                 ? null
@@ -339,10 +365,11 @@ public record PartitionWaits(Snapshot snapshot, NodeWaits nodes) {
         return reason(text, timeout, causes)
                 .rootedIn(
                         Cause.of(
-                                Cause.Kind.OPEN_TRANSACTION,
-                                text,
-                                timeout,
-                                transaction.steps().getLast().atMs(),
-                                holders));
+                                        Cause.Kind.OPEN_TRANSACTION,
+                                        text,
+                                        timeout,
+                                        transaction.steps().getLast().atMs(),
+                                        holders)
+                                .later(Message.of("the transaction of %s was still open", id)));
     }
 }

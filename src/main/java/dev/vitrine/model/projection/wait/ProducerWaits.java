@@ -211,9 +211,12 @@ public record ProducerWaits(Snapshot snapshot, NodeWaits nodes, PartitionWaits p
             int leader = partition.leader();
             causes.addAll(
                     nodes.delayed(NumberedName.endOf(producer.name()), leader, RequestApi.PRODUCE));
+            causes.addAll(nodes.slowed(leader));
+            causes.addAll(nodes.slowed(believedLeader(producer, partition.id())));
             if (producer.waitsForReplicas()) {
                 for (int follower : partition.isr()) {
                     causes.addAll(nodes.delayed(LinkEnd.of(follower), leader, RequestApi.FETCH));
+                    causes.addAll(nodes.slowed(follower));
                 }
             }
         }

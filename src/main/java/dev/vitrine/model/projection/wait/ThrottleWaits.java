@@ -3,6 +3,7 @@ package dev.vitrine.model.projection.wait;
 import dev.vitrine.engine.config.QuotaKey;
 import dev.vitrine.engine.event.Event;
 import dev.vitrine.model.projection.cause.CauseChain;
+import dev.vitrine.model.projection.snapshot.Cause;
 import dev.vitrine.model.projection.snapshot.ClusterChange;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;

@@ -1,5 +1,6 @@
 package dev.vitrine.model.projection.wait;
 
+import dev.vitrine.model.projection.snapshot.Cause;
 import dev.vitrine.model.projection.snapshot.ClusterChange;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.support.text.Message;

@@ -3,9 +3,9 @@ package dev.vitrine.picture.frames.cards;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.lesson.Sign;
-import dev.vitrine.model.projection.snapshot.Majority;
 import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.model.projection.wait.Majority;
 import dev.vitrine.picture.frames.geometry.ControllerStrip;
 import dev.vitrine.picture.frames.parts.Tooltips;
 import dev.vitrine.picture.scene.Highlight;

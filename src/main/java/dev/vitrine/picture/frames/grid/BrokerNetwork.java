@@ -2,10 +2,10 @@ package dev.vitrine.picture.frames.grid;
 
 import static dev.vitrine.support.text.Texts.say;
 
-import dev.vitrine.model.projection.snapshot.Majority;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.model.projection.wait.Majority;
 import dev.vitrine.picture.frames.parts.StageButton;
 import dev.vitrine.picture.scene.Replication;
 import dev.vitrine.picture.scene.StageScene;

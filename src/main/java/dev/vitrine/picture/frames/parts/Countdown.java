@@ -4,9 +4,9 @@ import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
-import dev.vitrine.model.projection.snapshot.Majority;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.model.projection.snapshot.Timeouts.Timeout;
+import dev.vitrine.model.projection.wait.Majority;
 import dev.vitrine.picture.scene.Durations;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;

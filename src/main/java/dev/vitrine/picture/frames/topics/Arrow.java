@@ -25,7 +25,7 @@ record Arrow(Program program, TopicCard topic, boolean writes, double topicY) {
 
     /// @param hasWord whether there is room above it for what the program does
     void draw(Sheet sheet, double topicX, double programX, double programY, boolean hasWord) {
-        String id = (writes ? "writes-" : "reads-") + topic.name() + " " + program.id();
+        String id = (writes ? "writes-" : "reads-") + topic.name() + " " + program.title();
         try (var _ = sheet.drawing().as(ShapeKey.of(id))) {
             drawShapes(sheet, topicX, programX, programY, hasWord);
         }

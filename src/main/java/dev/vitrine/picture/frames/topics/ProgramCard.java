@@ -185,7 +185,7 @@ final class ProgramCard {
 
     /// @param box at least as high as [#height]
     void draw(Box box) {
-        try (var _ = sheet.drawing().as(ShapeKey.ofClient(program.id(), program.isHere()))) {
+        try (var _ = sheet.drawing().as(ShapeKey.ofClient(program.title(), program.isHere()))) {
             drawCard(box);
         }
     }

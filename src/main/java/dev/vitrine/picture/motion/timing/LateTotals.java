@@ -54,7 +54,7 @@ final class LateTotals {
             if (total != null && (track.at(frameMs) > 0 || total.records() == 0)) {
                 long records = track.at(frameMs);
                 long latest = Math.max(0, total.latest() - (total.records() - records));
-                shown.put(key, new Total(records, total.atMs(), latest, total.way(), total.by()));
+                shown.put(key, total.withCounts(records, latest));
             }
         });
         return new RecordTotals(shown);

@@ -78,6 +78,8 @@ record ConfirmedStep(
                                         Stream.concat(
                                                 each.harmFact().stream(),
                                                 each.causeFacts().stream().filter(repeats))),
+                        one.withoutRebalance(at)
+                                .filter(other.withoutRebalance(at).toList()::contains),
                         recovery.flatMap(StepRecovery::fact).stream(),
                         one.facts(at).stream().filter(repeats))
                 .flatMap(each -> each)
@@ -89,9 +91,22 @@ record ConfirmedStep(
 
     /// How the cause leads to the harm, or else the news.
     private String secondLine(StepOutcome worst, List<StepOutcome> others) {
-        Message line = worst.trouble().secondLine();
-        boolean agrees = others.stream().anyMatch(each -> each.trouble().secondLine().equals(line));
-        return !line.isEmpty() && agrees ? escaped(say(line)) : news();
+        List<Message> confirmed =
+                others.stream().flatMap(each -> sentences(each.trouble().secondLine())).toList();
+        String line =
+                sentences(worst.trouble().secondLine())
+                        .filter(confirmed::contains)
+                        .map(each -> escaped(say(each)))
+                        .collect(Collectors.joining(" "));
+        return line.isEmpty() ? news() : line;
+    }
+
+    /// A number that differs between two runs must not drop the sentences beside it.
+    private static Stream<Message> sentences(Message line) {
+        return line.template().matches("%s( %s)*")
+                        && line.values().stream().allMatch(Message.class::isInstance)
+                ? line.values().stream().flatMap(each -> sentences((Message) each))
+                : Stream.of(line).filter(each -> !each.isEmpty());
     }
 
     /// What the action has changed for its subject.

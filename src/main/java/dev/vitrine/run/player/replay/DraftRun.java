@@ -18,8 +18,8 @@ import dev.vitrine.model.projection.news.News;
 import dev.vitrine.model.projection.news.NewsFeed;
 import dev.vitrine.model.projection.outcome.Outcome;
 import dev.vitrine.model.projection.snapshot.LastAction;
-import dev.vitrine.model.projection.snapshot.Majority;
 import dev.vitrine.model.projection.snapshot.Snapshot;
+import dev.vitrine.model.projection.wait.Majority;
 import dev.vitrine.run.player.Audience;
 import dev.vitrine.run.player.Player;
 
@@ -135,6 +135,17 @@ final class DraftRun implements Audience {
                                 .filter(each -> paced.stream().noneMatch(each::isLike)),
                         paced.stream())
                 .toList();
+    }
+
+    /// The facts on groups that have not rebalanced, although a static member has gone or come
+    /// back.
+    Stream<ProposedFacts.Fact> withoutRebalance(int step) {
+        return ProposedFacts.withoutRebalance(states.get(step), after(step));
+    }
+
+    /// @param step from 0
+    Snapshot before(int step) {
+        return states.get(step);
     }
 
     Optional<StepRecovery> recovery(int step) {

@@ -12,6 +12,7 @@ import dev.vitrine.lesson.Lesson.Topology;
 import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.lesson.edit.StepOutcome;
 import dev.vitrine.lesson.file.LessonSchema;
+import dev.vitrine.model.projection.snapshot.RecordTotals;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.support.failure.UserFacingException;
 
@@ -151,6 +152,7 @@ public record LessonFromSession(Lesson lesson, List<String> remarks) {
             }
         }
         remarks.addAll(unreached(steps, base.steps(), runs));
+        remarks.addAll(otherLags(steps, base.steps(), runs.getFirst()));
         remarks.addAll(
                 otherLeaders(
                         steps.getLast().recorded(),
@@ -207,7 +209,37 @@ public record LessonFromSession(Lesson lesson, List<String> remarks) {
                 }
             }
         }
+        return sentences.stream().distinct().toList();
+    }
+
+    /// A sentence for each lag that grows in only one of free play and the lesson.
+    private static List<String> otherLags(List<DraftStep> drafts, int skipped, DraftRun run) {
+        List<String> sentences = new ArrayList<>();
+        for (int i = 1; i < drafts.size(); i++) {
+            for (Snapshot.GroupView group : drafts.get(i).recorded().groups()) {
+                String name = group.name();
+                long recorded = lagOf(name, drafts.get(i).recorded());
+                long played = lagOf(name, run.after(skipped + i));
+                long recordedGrowth = recorded - lagOf(name, drafts.get(i - 1).recorded());
+                long playedGrowth = played - lagOf(name, run.before(skipped + i));
+                if ((recordedGrowth >= RecordTotals.BEHIND_MIN && (playedGrowth < 0 || played == 0))
+                        || (playedGrowth >= RecordTotals.BEHIND_MIN
+                                && (recordedGrowth < 0 || recorded == 0))) {
+                    sentences.add(
+                            say(
+                                    "The step “%s” ends with another lag of %s: %s for you, and %s"
+                                            + " in the lesson.",
+                                    drafts.get(i).narration(), name, recorded, played));
+                }
+            }
+        }
         return sentences;
+    }
+
+    private static long lagOf(String group, Snapshot state) {
+        return Stream.ofNullable(state.group(group))
+                .mapToLong(each -> Math.max(0, each.totalLag()))
+                .sum();
     }
 
     /// A leader that was down in free play was about to be replaced.

@@ -46,8 +46,8 @@ final class NewsOfLessonsTest {
                     run.size(),
                     event -> {
                         projector.apply(event);
-                        News.latest(feed.of(projector.snapshot()))
-                                .ifPresent(last -> said.add(last.text().toString()));
+                        feed.of(projector.snapshot())
+                                .forEach(last -> said.add(last.text().toString()));
                     });
         }
         assertThat(said).anyMatch(text -> text.matches(sentence));

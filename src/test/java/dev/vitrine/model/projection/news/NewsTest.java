@@ -28,7 +28,10 @@ final class NewsTest extends EventsByHand {
     private static final String SESSION = "session.timeout.ms";
 
     private Optional<News> latest() {
-        return News.latest(new NewsFeed().of(projector.snapshot()));
+        List<News> all = new NewsFeed().of(projector.snapshot());
+        return all.stream()
+                .filter(each -> each.atMs() >= all.getLast().atMs() - NewsFeed.MOMENT_MS)
+                .max(News.BY_IMPORTANCE);
     }
 
     private List<String> headline() {

@@ -13,6 +13,7 @@ import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.model.projection.snapshot.Snapshot.Range;
 import dev.vitrine.model.projection.snapshot.Snapshot.Severity;
+import dev.vitrine.model.projection.wait.Majority;
 
 import org.junit.jupiter.api.Test;
 

@@ -1,7 +1,10 @@
 package dev.vitrine.model.projection.wait;
 
 import dev.vitrine.model.fault.Fault;
+import dev.vitrine.model.fault.FaultCause;
 import dev.vitrine.model.fault.LinkEnd;
+import dev.vitrine.model.projection.snapshot.Cause;
+import dev.vitrine.model.projection.snapshot.Cause.Kind;
 import dev.vitrine.model.projection.snapshot.FaultText;
 import dev.vitrine.model.projection.snapshot.Obstacles;
 import dev.vitrine.model.projection.snapshot.Snapshot;
@@ -15,54 +18,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The root of a trouble: a state, such as "broker 3 is paused", or a setting.
-///
-/// @param text follows "because"
-/// @param subjects the things that are in this state
-/// @param repairs end it, in this order; empty if no repair of a fault does
-/// @param setting that decides it; empty for none
-/// @param sinceMs 0 if that is not known
-public record Cause(
-        Kind kind,
-        Message text,
-        List<Subject> subjects,
-        List<Fault> repairs,
-        String setting,
-        long sinceMs) {
-    public enum Kind {
-        NODE_DOWN,
-        NODE_PAUSED,
-        DISK_FULL,
-        CUT_OFF,
-        LINK_FAULT,
-        CLIENT_GONE,
-        CLIENT_PAUSED,
-        CLIENT_SLOW,
-        /// A member sends heartbeats, and does not take part in a rebalance.
-        MEMBER_LATE,
-        /// The members of a group have not heard of a partition.
-        NEW_PARTITION,
-        QUOTA,
-        OPEN_TRANSACTION,
-        /// A setting, a right or a missing topic.
-        SETTING,
-        /// It has happened, and nothing undoes it.
-        PAST;
-
-        private boolean isOfNodes() {
-            return state() == NODE_DOWN || this == NODE_PAUSED || this == CUT_OFF;
-        }
-
-        /// Among other nodes that are down, one with a full disk is just down.
-        private Kind state() {
-            return this == DISK_FULL ? NODE_DOWN : this;
-        }
-    }
-
-    public static Cause of(
-            Kind kind, Message text, String setting, long sinceMs, Subject... subjects) {
-        return new Cause(kind, text, List.of(subjects), List.of(), setting, sinceMs);
-    }
+/// Makes the [Cause]s of faults and of clients that have ended, and finds the root of a tree of
+/// reasons. Each [Fault] declares its words.
+public final class Causes {
+    private Causes() {}
 
     /// The first of the deepest causes in a tree. Nodes in the same state are named together.
     public static Optional<Cause> in(Snapshot now, List<? extends Wait> tree) {
@@ -73,13 +32,13 @@ public record Cause(
         Cause first = all.getFirst();
         List<Integer> alike =
                 all.stream()
-                        .filter(each -> each.kind.state() == first.kind.state())
+                        .filter(each -> each.kind().state() == first.kind().state())
                         .flatMap(each -> each.nodes().stream())
                         .distinct()
                         .toList();
         return Optional.of(
-                first.kind.isOfNodes() && alike.size() > 1
-                        ? ofNodes(now, first.kind.state(), alike)
+                first.kind().isOfNodes() && alike.size() > 1
+                        ? ofNodes(now, first.kind().state(), alike)
                         : first);
     }
 
@@ -102,17 +61,34 @@ public record Cause(
         if (node.state() == Snapshot.NodeState.DISK_FAILED && node.faults().diskFull()) {
             return new Cause(
                     Kind.DISK_FULL,
-                    FaultText.in(now).of(new Fault.FullDisk(id)),
+                    FaultText.in(now).asCause(new Fault.FullDisk(id)),
                     List.of(new Subject.OfNode(id)),
-                    List.of(new Fault.MendDisk(id), new Fault.Restart(id)),
+                    repairs(Kind.NODE_DOWN, node).toList(),
                     "",
                     node.sinceMs());
         }
         return ofNodes(now, node.isUp() ? Kind.NODE_PAUSED : Kind.NODE_DOWN, List.of(id));
     }
 
+    /// The lasting faults of links and machines. An injected error may be used up, so its answers
+    /// count as refusals instead.
+    public static Stream<Cause> inEffect(Snapshot now) {
+        Obstacles obstacles = now.diagnostics().obstacles();
+        return Stream.concat(
+                        obstacles.linkFaults().stream()
+                                .filter(each -> !(each.fault() instanceof Fault.Fail))
+                                .map(each -> ofFault(now, each)),
+                        obstacles.machineFaults().stream()
+                                .filter(each ->
+                                        now.isUp(each.fault().node())
+                                                && (each.fault().end() != null
+                                                        || each.stopsTime(now.atMs())))
+                                .map(each -> ofFault(now, each)))
+                .distinct();
+    }
+
     /// The cuts around one node are one cause.
-    public static Cause ofFault(Snapshot now, Obstacles.LinkFault link) {
+    static Cause ofFault(Snapshot now, Obstacles.LinkFault link) {
         Fault.OfLinks fault = link.fault();
         List<Integer> cutOff =
                 now.nodes().stream()
@@ -125,7 +101,7 @@ public record Cause(
         return cutOff.isEmpty()
                 ? new Cause(
                         Kind.LINK_FAULT,
-                        FaultText.in(now).of(fault),
+                        FaultText.in(now).asCause(fault),
                         List.of(),
                         Stream.ofNullable(fault.end()).toList(),
                         "",
@@ -133,18 +109,43 @@ public record Cause(
                 : ofNodes(now, Kind.CUT_OFF, cutOff);
     }
 
+    /// To set a clock back stops the time of its process. So a clock that is ahead has no repair,
+    /// and only a restart ends the stop.
+    static Cause ofFault(Snapshot now, Obstacles.MachineFault machine) {
+        Fault.OfMachine fault = machine.fault();
+        int id = fault.node();
+        FaultText texts = FaultText.in(now);
+        FaultCause words = texts.asCause(fault);
+        List<Fault> repairs = Stream.ofNullable(fault.end()).toList();
+        if (fault instanceof Fault.Skew(int _, long ms)
+                && machine.jumpMs() < Math.min(0, ms)
+                && machine.stopsTime(now.atMs())) {
+            Message name = texts.names().apply(id);
+            Message setBack = Message.of("the clock of %s was set back", name);
+            words = new FaultCause(setBack, setBack, Message.of("Restart %s", name));
+            repairs = List.of(new Fault.Kill(id, false), new Fault.Restart(id));
+        } else if (fault instanceof Fault.Skew(int _, long ms) && ms > 0) {
+            repairs = List.of();
+        }
+        return new Cause(
+                Kind.MACHINE_FAULT,
+                words,
+                List.of(new Subject.OfNode(id)),
+                repairs,
+                "",
+                machine.sinceMs());
+    }
+
     private static Cause ofNodes(Snapshot now, Kind kind, List<Integer> ids) {
         List<NodeView> nodes =
                 now.nodes().stream().filter(each -> ids.contains(each.id())).toList();
-        Message text =
-                Message.of(
-                        switch (kind) {
-                            case NODE_PAUSED -> "%s {2$is|are} paused";
-                            case CUT_OFF -> "%s {2$is|are} cut off";
-                            default -> "%s {2$is|are} down";
-                        },
-                        NameLists.ofNodes(nodes),
-                        nodes.size());
+        Message names = NameLists.ofNodes(nodes);
+        FaultCause words =
+                switch (kind) {
+                    case NODE_PAUSED -> FaultText.in(now).asCause(new Fault.Pause(ids.getFirst()));
+                    case CUT_OFF -> FaultCause.ofCutOff(names);
+                    default -> FaultText.in(now).asCause(new Fault.Kill(ids.getFirst(), false));
+                };
         long sinceMs =
                 kind == Kind.CUT_OFF
                         ? now.diagnostics().obstacles().linkFaults().stream()
@@ -161,7 +162,7 @@ public record Cause(
                         : nodes.stream().mapToLong(NodeView::sinceMs).max().orElse(0);
         return new Cause(
                 kind,
-                text,
+                words.ofAll(names, nodes.size()),
                 nodes.stream().<Subject>map(each -> new Subject.OfNode(each.id())).toList(),
                 nodes.stream().flatMap(each -> repairs(kind, each)).toList(),
                 "",
@@ -184,31 +185,28 @@ public record Cause(
     /// Of a client that has ended. A broker does not see how a program from outside did.
     static Cause ofGone(Snapshot now, String name, long sinceMs) {
         ClientView client = now.client(name);
-        Message text =
-                Message.of(
-                        client == null || !client.inApp() || client.isHere()
-                                ? "%s is gone"
-                                : client.run().hasCrashed()
+        Subject about = new Subject.OfClient(name);
+        if (client == null || !client.inApp() || client.isHere()) {
+            return Cause.of(Kind.CLIENT_GONE, Message.of("%s is gone", name), "", sinceMs, about)
+                    .later(Message.of("%s was gone", name));
+        }
+        boolean hasCrashed = client.run().hasCrashed();
+        boolean hasFailed = !client.exception().isEmpty();
+        return Cause.of(
+                        Kind.CLIENT_GONE,
+                        Message.of(
+                                hasCrashed
                                         ? "%s has crashed"
-                                        : client.exception().isEmpty()
-                                                ? "%s was stopped"
-                                                : "%s has failed",
-                        name);
-        return of(Kind.CLIENT_GONE, text, "", sinceMs, new Subject.OfClient(name));
-    }
-
-    public List<Integer> nodes() {
-        return subjects.stream()
-                .flatMap(each ->
-                        each instanceof Subject.OfNode(int id) ? Stream.of(id) : Stream.empty())
-                .toList();
-    }
-
-    /// Whether another cause is this one, or a part of it.
-    public boolean includes(Cause other) {
-        return kind.state() == other.kind.state()
-                && (kind.isOfNodes()
-                        ? subjects.containsAll(other.subjects)
-                        : text.equals(other.text));
+                                        : hasFailed ? "%s has failed" : "%s was stopped",
+                                name),
+                        "",
+                        sinceMs,
+                        about)
+                .later(
+                        Message.of(
+                                hasCrashed
+                                        ? "%s had crashed"
+                                        : hasFailed ? "%s had failed" : "%s was stopped",
+                                name));
     }
 }

@@ -1,5 +1,6 @@
-package dev.vitrine.model.projection.snapshot;
+package dev.vitrine.model.projection.wait;
 
+import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.NodeState;
 import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
 

@@ -1,8 +1,13 @@
-package dev.vitrine.model.projection.snapshot;
+package dev.vitrine.model.projection.wait;
 
+import dev.vitrine.model.projection.snapshot.ClientActivity;
+import dev.vitrine.model.projection.snapshot.GroupProtocol;
+import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.model.projection.snapshot.Snapshot.MemberView;
+import dev.vitrine.model.projection.snapshot.Timeouts;
 import dev.vitrine.model.projection.snapshot.Timeouts.Timeout;
+import dev.vitrine.model.projection.snapshot.Usage;
 
 import java.util.Optional;
 

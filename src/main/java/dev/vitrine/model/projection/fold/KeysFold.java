@@ -1,0 +1,109 @@
+package dev.vitrine.model.projection.fold;
+
+import dev.vitrine.engine.event.OffsetUse;
+import dev.vitrine.engine.event.TopicPartition;
+import dev.vitrine.model.projection.snapshot.Copyable;
+import dev.vitrine.model.projection.snapshot.Usage;
+import dev.vitrine.model.projection.snapshot.Usage.KeyPlace;
+import dev.vitrine.model.projection.snapshot.Usage.SplitKey;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/// Follows the sample of keys that events have. It finds keys that were written to two partitions,
+/// and how the newest records of a topic are spread.
+final class KeysFold implements Copyable {
+    /// Beyond this the oldest key is forgotten.
+    private static final int KEYS_MAX = 1_024;
+
+    /// The newest records of a topic that its [Usage.Spread] counts.
+    private static final int SPREAD_RECORDS_MAX = 60;
+
+    /// Of one batch, so that one large batch does not fill the spread.
+    private static final int BATCH_RECORDS_MAX = 8;
+
+    /// @param key its hash; null without a key, and if it is not in the sample
+    private record Written(TopicPartition id, @Nullable Long key) {}
+
+    private record Key(String topic, long hash) {}
+
+    private final LinkedHashMap<Key, KeyPlace> places = new LinkedHashMap<>();
+    private final Map<String, SplitKey> byTopic = new TreeMap<>();
+
+    private final Map<String, Deque<Written>> newest = new TreeMap<>();
+    private final Map<String, Usage.Spread> spreads = new TreeMap<>();
+
+    /// The keys of the app's producers, by the lower halves of their hashes.
+    private final LinkedHashMap<Integer, String> names = new LinkedHashMap<>();
+
+    void named(String key) {
+        names.putLast(StandardCharsets.UTF_8.encode(key).hashCode(), key);
+        if (names.size() > KEYS_MAX) {
+            names.pollFirstEntry();
+        }
+    }
+
+    void written(OffsetUse batch, KeyPlace place) {
+        Deque<Written> its = newest.computeIfAbsent(batch.topic(), _ -> new ArrayDeque<>());
+        for (int i = 0; i < Math.min(batch.records(), BATCH_RECORDS_MAX); i++) {
+            its.add(new Written(place.id(), i < batch.keys().size() ? batch.keys().get(i) : null));
+            if (its.size() > SPREAD_RECORDS_MAX) {
+                its.removeFirst();
+            }
+        }
+        spreads.remove(batch.topic());
+        batch.keys().forEach(key -> written(key, place));
+    }
+
+    private void written(long hash, KeyPlace now) {
+        KeyPlace before = places.put(new Key(now.id().topic(), hash), now);
+        if (before != null && !before.id().equals(now.id())) {
+            byTopic.putIfAbsent(now.id().topic(), new SplitKey(before, now));
+        }
+        if (places.size() > KEYS_MAX) {
+            places.pollFirstEntry();
+        }
+    }
+
+    void topicDeleted(String topic) {
+        places.keySet().removeIf(key -> key.topic().equals(topic));
+        byTopic.remove(topic);
+        newest.remove(topic);
+        spreads.remove(topic);
+    }
+
+    void forgetBefore(long ms) {
+        byTopic.values().removeIf(each -> each.second().atMs() < ms);
+    }
+
+    List<SplitKey> view() {
+        return List.copyOf(byTopic.values());
+    }
+
+    Map<String, Usage.Spread> spreads() {
+        newest.forEach((topic, records) -> spreads.computeIfAbsent(topic, _ -> spread(records)));
+        return Collections.unmodifiableMap(new TreeMap<>(spreads));
+    }
+
+    private Usage.Spread spread(Deque<Written> records) {
+        Map<TopicPartition, Integer> byPartition = new TreeMap<>();
+        Map<Written, Integer> byKey = new HashMap<>();
+        Usage.HotKey hot = null;
+        for (Written each : records) {
+            byPartition.merge(each.id, 1, Integer::sum);
+            if (each.key != null && 2 * byKey.merge(each, 1, Integer::sum) > records.size()) {
+                hot = new Usage.HotKey(each.id, names.getOrDefault(each.key.intValue(), ""));
+            }
+        }
+        return new Usage.Spread(records.size(), Collections.unmodifiableMap(byPartition), hot);
+    }
+}

@@ -1,0 +1,159 @@
+package dev.vitrine.model.projection.fold;
+
+import dev.vitrine.engine.event.Event;
+import dev.vitrine.engine.event.TopicPartition;
+import dev.vitrine.model.projection.fold.ClientsFold.Wire;
+import dev.vitrine.model.projection.snapshot.Copyable;
+import dev.vitrine.model.projection.snapshot.NumberedName;
+import dev.vitrine.model.projection.snapshot.RequestApi;
+import dev.vitrine.model.projection.snapshot.SnapshotLimits;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// Finds the client whose batch a leader has appended, and whether the log had that batch already.
+///
+/// A leader appends a batch when its request arrives. So the batch belongs to the newest open
+/// request for its partition.
+final class WritesFold implements Copyable {
+    /// The batches of a partition that a retry is compared with.
+    private static final int BATCHES_MAX = 128;
+
+    /// Equal batches that arrive faster were made twice, and not sent twice.
+    private static final long RETRY_MS_MIN = 20;
+
+    /// @param isAgain whether the log has the same batch at an earlier offset
+    /// @param earlierNode the broker that stored that batch
+    record Write(
+            String client, TopicPartition id, long records, boolean isAgain, int earlierNode) {}
+
+    /// A Produce request without an answer.
+    private static final class Request implements Copyable {
+        final Event.RequestReceived event;
+
+        /// The partitions whose batches the leader has handled.
+        final Set<TopicPartition> handled = new HashSet<>();
+
+        boolean hasFailed;
+
+        Request(Event.RequestReceived event) {
+            this.event = event;
+        }
+
+        Wire wire() {
+            return new Wire(event.node(), event.connection());
+        }
+    }
+
+    private record Batch(Request request, Event.RecordsAppended appended) implements Copyable {}
+
+    private final TopicsFold topics;
+    private final LinkedHashMap<Wire, Request> open = new LinkedHashMap<>();
+
+    /// By checksum, those of producers without idempotence.
+    private final Map<TopicPartition, LinkedHashMap<Long, Batch>> batches = new HashMap<>();
+
+    WritesFold(TopicsFold topics) {
+        this.topics = topics;
+    }
+
+    void requested(Event.RequestReceived e) {
+        if (RequestApi.of(e.api()) == RequestApi.PRODUCE) {
+            Request request = new Request(e);
+            open.putLast(request.wire(), request);
+            if (open.size() > SnapshotLimits.CONNECTIONS_MAX) {
+                open.pollFirstEntry();
+            }
+        }
+    }
+
+    /// @return null if no request is known for these records
+    @Nullable Write appended(Event.RecordsAppended e) {
+        if (e.checksum() == Event.RecordsAppended.NO_BATCH) {
+            return null;
+        }
+        TopicPartition id = new TopicPartition(e.topic(), e.partition());
+        Request request = take(e.node(), id);
+        if (request == null) {
+            return null;
+        }
+        Batch earlier = remember(id, new Batch(request, e));
+        return new Write(
+                request.event.clientId(),
+                id,
+                e.lastOffset() - e.baseOffset() + 1,
+                earlier != null && isRetry(earlier, request, e, id),
+                earlier == null ? e.node() : earlier.appended.node());
+    }
+
+    /// A leader has recognised the batch of an idempotent producer, and has not stored it.
+    void suppressed(Event.DuplicateBatchReceived e) {
+        var _ = take(e.node(), new TopicPartition(e.topic(), e.partition()));
+    }
+
+    private @Nullable Request take(int node, TopicPartition id) {
+        for (Request each : open.sequencedValues().reversed()) {
+            if (each.event.node() == node
+                    && each.event
+                            .partitions()
+                            .getOrDefault(id.topic(), List.of())
+                            .contains(id.partition())
+                    && each.handled.add(id)) {
+                return each;
+            }
+        }
+        return null;
+    }
+
+    /// @return an earlier batch with the same checksum; null for none
+    private @Nullable Batch remember(TopicPartition id, Batch batch) {
+        Event.Sender sender = batch.request.event.sender();
+        if (batch.appended.checksum() == 0
+                || sender == null
+                || sender.producerId() != Event.Sender.NO_PRODUCER_ID) {
+            return null;
+        }
+        LinkedHashMap<Long, Batch> known = batches.computeIfAbsent(id, _ -> new LinkedHashMap<>());
+        Batch earlier = known.putLast(batch.appended.checksum(), batch);
+        if (known.size() > BATCHES_MAX) {
+            known.pollFirstEntry();
+        }
+        return earlier;
+    }
+
+    /// A producer sends a batch again only after an error, or on a new connection.
+    private boolean isRetry(
+            Batch earlier, Request request, Event.RecordsAppended now, TopicPartition id) {
+        Event.RecordsAppended then = earlier.appended;
+        return (earlier.request.hasFailed || !earlier.request.wire().equals(request.wire()))
+                && now.atMs() - then.atMs() >= RETRY_MS_MIN
+                && NumberedName.clientIdOf(earlier.request.event.clientId())
+                        .equals(NumberedName.clientIdOf(request.event.clientId()))
+                && then.lastOffset() < now.baseOffset()
+                && topics.epochAt(id, now.node(), then.baseOffset()) == then.leaderEpoch();
+    }
+
+    /// @return the partitions whose batches were counted when they were appended
+    Set<TopicPartition> answered(Event.ResponseSent e) {
+        Request request = open.remove(new Wire(e.node(), e.connection()));
+        if (request == null) {
+            return Set.of();
+        }
+        request.hasFailed = e.hasError();
+        return request.handled;
+    }
+
+    void closed(Wire wire) {
+        open.remove(wire);
+    }
+
+    void topicDeleted(String topic) {
+        batches.keySet().removeIf(id -> id.topic().equals(topic));
+    }
+}

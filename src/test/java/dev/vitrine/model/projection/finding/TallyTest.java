@@ -1,0 +1,107 @@
+package dev.vitrine.model.projection.finding;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.vitrine.engine.event.Event;
+import dev.vitrine.engine.event.OffsetUse;
+import dev.vitrine.engine.event.TopicPartition;
+import dev.vitrine.model.projection.finding.Finding.Kind;
+import dev.vitrine.model.projection.snapshot.Tally;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+import java.util.Map;
+
+/// The tally counts what brokers see, and an imbalance is a trouble.
+final class TallyTest extends ScriptedPrograms {
+    private Tally tally(String client) {
+        return projector
+                .snapshot()
+                .usage()
+                .accounts()
+                .of(client)
+                .orElseThrow()
+                .tallies()
+                .get(new TopicPartition("orders", 0));
+    }
+
+    /// A batch of five records arrives on a connection, and gets no answer.
+    private void store(long connection, long offset, long checksum, long producerId) {
+        emit(new Event.ClientConnected(1, now, connection, Event.OUTSIDE, "shop", "", ""));
+        emit(
+                new Event.RequestReceived(
+                        1,
+                        now,
+                        connection,
+                        Event.OUTSIDE,
+                        "shop",
+                        "Produce",
+                        12,
+                        1,
+                        100,
+                        "",
+                        Map.of("orders", List.of(0)),
+                        "",
+                        List.of(),
+                        new Event.Sender("", "", producerId, "all")));
+        emit(
+                new Event.RecordsAppended(
+                        1, now, "orders", 0, offset, offset + 4, 0, 1, 100, checksum));
+        emit(new Event.ClientDisconnected(1, now, connection));
+        pass(100);
+    }
+
+    @Test
+    void aBatchWithoutAnAnswerIsStoredAndItsRetryIsADuplicate() {
+        openLog("orders", 0, 0);
+        store(1, 0, 77, Event.Sender.NO_PRODUCER_ID);
+        store(2, 5, 77, Event.Sender.NO_PRODUCER_ID);
+        store(3, 10, 78, Event.Sender.NO_PRODUCER_ID);
+        assertThat(tally("shop")).returns(15L, Tally::stored).returns(5L, Tally::storedAgain);
+        assertThat(said(Kind.STORED_TWICE))
+                .contains("shop has stored 5 duplicates in orders", "enable.idempotence=true");
+    }
+
+    @Test
+    void aBatchThatTheLogHasLostIsNoDuplicate() {
+        openLog("orders", 0, 0);
+        store(1, 0, 77, Event.Sender.NO_PRODUCER_ID);
+        emit(new Event.LogTruncated(1, now, "orders", 0, 0, 5));
+        store(2, 0, 77, Event.Sender.NO_PRODUCER_ID);
+        assertThat(tally("shop").storedAgain()).isZero();
+    }
+
+    @Test
+    void aConsumerThatGoesBackToOneRecordLoops() {
+        openLog("orders", 0, 10);
+        join("desk", 0);
+        read("desk", OffsetUse.Kind.FETCHED, 0, 10);
+        read("desk", OffsetUse.Kind.FETCHED, 4, 10);
+        assertThat(said(Kind.FETCH_LOOP)).isEmpty();
+        for (int i = 0; i < 4; i++) {
+            read("desk", OffsetUse.Kind.FETCHED, 4, 10);
+        }
+        assertThat(tally("desk"))
+                .returns(40L, Tally::fetched)
+                .returns(30L, Tally::fetchedAgain)
+                .returns(Tally.NO_COMMIT, Tally::committed);
+        assertThat(said(Kind.FETCH_LOOP))
+                .contains("desk fetches offset 4 of orders-0 again and again");
+    }
+
+    @Test
+    void theConsoleConsumerDoesNotCommitOnPurpose() {
+        openLog("orders", 0, 3);
+        connect("console-consumer");
+        request(
+                "console-consumer",
+                "SyncGroup",
+                "console-consumer-4711",
+                List.of(),
+                Event.Sender.member("m"));
+        read("console-consumer", OffsetUse.Kind.FETCHED, 0, 3);
+        pass(20_000);
+        assertThat(Findings.of(projector.snapshot()).all()).isEmpty();
+    }
+}
