@@ -49,6 +49,10 @@ final class TextsAreNotReadBackTest {
                     Map.entry("model.projection.cause.CauseChain", "Kafka's name of an error"),
                     Map.entry(
                             "model.projection.finding.RefusalTroubles", "Kafka's names of errors"),
+                    Map.entry(
+                            "model.projection.finding.ConsumerFindings",
+                            "the group id of Kafka's console consumer"),
+                    Map.entry("model.projection.finding.Trouble", "the name of a setting"),
                     Map.entry("model.projection.finding.WriteTroubles", "Kafka's name of an error"),
                     Map.entry("model.projection.finding.ReadTroubles", "the number in a setting"),
                     Map.entry("model.projection.finding.LossTroubles", "the value of acks"),

@@ -120,7 +120,8 @@ public final class Subscription implements AutoCloseable {
                             next.lastOffset(),
                             next.leaderEpoch(),
                             run.batches() + next.batches(),
-                            (int) bytes));
+                            (int) bytes,
+                            Event.RecordsAppended.NO_BATCH));
             return;
         }
         Object begun = new Object();

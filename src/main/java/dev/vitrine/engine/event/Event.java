@@ -307,8 +307,9 @@ public sealed interface Event {
     /// Records entered this node's log, as leader or as follower.
     ///
     /// @param batches in which they lie there
-    /// @param checksum the CRC of a producer's batch that a leader has stored; [#NO_BATCH] for
-    ///   copies, markers and several batches; 0 in recordings up to version 19
+    /// @param checksum the CRC of a producer's batch that a leader has stored; [#NO_BATCH] for a
+    ///   coordinator's records and for a run of batches; 0 for a copy, and in recordings up to
+    ///   version 19
     record RecordsAppended(
             int node,
             long atMs,
@@ -323,7 +324,7 @@ public sealed interface Event {
             implements Event {
         public static final long NO_BATCH = -1;
 
-        /// Records that are not one batch of a producer.
+        /// Without a checksum.
         public RecordsAppended(
                 int node,
                 long atMs,
@@ -344,7 +345,7 @@ public sealed interface Event {
                     leaderEpoch,
                     batches,
                     bytes,
-                    NO_BATCH);
+                    0);
         }
     }
 

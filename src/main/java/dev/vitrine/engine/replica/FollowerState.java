@@ -1,6 +1,5 @@
 package dev.vitrine.engine.replica;
 
-import dev.vitrine.engine.event.Event;
 import dev.vitrine.engine.log.AppendResult;
 import dev.vitrine.engine.log.EpochEnd;
 import dev.vitrine.engine.log.PartitionLog;
@@ -117,8 +116,7 @@ final class FollowerState {
         int bytes = 0;
         for (RecordBatch batch : copied.batches()) {
             if (batches > 0 && batch.partitionLeaderEpoch() != epoch) {
-                replica.emitAppended(
-                        base, last, epoch, batches, bytes, Event.RecordsAppended.NO_BATCH);
+                replica.emitAppended(base, last, epoch, batches, bytes, 0);
                 base = batch.baseOffset();
                 batches = 0;
                 bytes = 0;
@@ -128,6 +126,6 @@ final class FollowerState {
             batches++;
             bytes += batch.sizeInBytes();
         }
-        replica.emitAppended(base, last, epoch, batches, bytes, Event.RecordsAppended.NO_BATCH);
+        replica.emitAppended(base, last, epoch, batches, bytes, 0);
     }
 }

@@ -81,7 +81,17 @@ final class PartitionTest {
                 .containsExactly(
                         new Event.ReplicaOpened(1, nowMs, "orders", 2, 0, 0, 0, List.of()),
                         new Event.ReplicaRoleTaken(1, nowMs, "orders", 2, ReplicaRole.LEADER, 1, 1),
-                        new Event.RecordsAppended(1, nowMs, "orders", 2, 0, 1, 1, 1, bytes),
+                        new Event.RecordsAppended(
+                                1,
+                                nowMs,
+                                "orders",
+                                2,
+                                0,
+                                1,
+                                1,
+                                1,
+                                bytes,
+                                batch(0, 0, 2).firstBatch().checksum()),
                         new Event.FollowerAdvanced(1, nowMs, "orders", 2, 2, 2),
                         new Event.HighWatermarkMoved(1, nowMs, "orders", 2, 2));
     }
