@@ -62,7 +62,17 @@ class SubscriptionTest {
         assertThat(drained(subscription))
                 .containsExactly(
                         first,
-                        new Event.RecordsAppended(1, 0, "orders", 0, 1, 1_000, 5, 1_000, 100_000),
+                        new Event.RecordsAppended(
+                                1,
+                                0,
+                                "orders",
+                                0,
+                                1,
+                                1_000,
+                                5,
+                                1_000,
+                                100_000,
+                                Event.RecordsAppended.NO_BATCH),
                         highWatermark(1_000));
         assertThat(subscription.dropped()).isEqualTo(1_000);
         assertThat(subscription.isLost()).isFalse();
