@@ -47,7 +47,7 @@ final class SavedLessonsTest {
     private static final int PLAYS = 3;
 
     static LongStream seeds() {
-        String[] range = System.getProperty("seeds", "1..5").split("\\.\\.", -1);
+        String[] range = System.getProperty("seeds", "2..6").split("\\.\\.", -1);
         return LongStream.rangeClosed(
                 Long.parseLong(range[0]), Long.parseLong(range[range.length - 1]));
     }

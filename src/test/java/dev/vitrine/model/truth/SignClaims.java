@@ -5,6 +5,7 @@ import static dev.vitrine.cluster.live.NodeStatus.State.DOWN;
 import dev.vitrine.cluster.live.NodeStatus;
 import dev.vitrine.model.fault.LinkEnd;
 import dev.vitrine.model.fault.Links;
+import dev.vitrine.model.projection.snapshot.NumberedName;
 import dev.vitrine.model.projection.snapshot.Subject;
 
 import java.util.Set;
@@ -574,7 +575,12 @@ final class SignClaims {
                         || !truth.history.has("fault .*|.* (killed|stopped|paused|failed)");
         return isExact
                 ? Math.abs(truth.produced(client).acknowledged() - records) <= 1
-                : truth.history.tallies.mayHaveStored(client, records);
+                : records
+                        <= 1
+                                + Math.max(
+                                        truth.history.tallies.stored(
+                                                NumberedName.clientIdOf(client)),
+                                        truth.history.answered.getOrDefault(client, 0L));
     }
 
     /// A consumer fetches ahead of its work, and again after a rebalance.

@@ -17,14 +17,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// Compares each [Tally] with the records in the leaders' logs, with the records that consumers
-/// have got, and with the commits.
+/// Compares each [Tally] with the records in the logs, with the records that consumers have got,
+/// and with the commits.
 ///
 /// The witness sees a log only at its looks. So a tally may be higher than the log if the log has
 /// lost records, and a consumer may fetch more than its program gets.
 final class TallyWitness {
-    /// The producer of each record that a leader has shown, by partition, and by offset and epoch.
+    /// The producer of each record that a replica has shown, by partition, and by offset and epoch.
     private final Map<String, Map<List<Long>, RecordId>> seen = new HashMap<>();
+
+    /// By partition. They have no value that names their producer.
+    private final Map<String, Long> tombstones = new HashMap<>();
 
     /// The partitions of which a record may have come and gone between two looks.
     private final Set<String> shortened = new HashSet<>();
@@ -47,7 +50,14 @@ final class TallyWitness {
             }
         }
         for (String id : truth.history.partitions.keySet()) {
-            truth.leaderLog(id).stream()
+            truth.leaderLog(id)
+                    .ifPresent(log ->
+                            tombstones.put(
+                                    id,
+                                    log.records().stream()
+                                            .filter(each -> each.value() == null)
+                                            .count()));
+            truth.logsOf(id)
                     .flatMap(log -> log.records().stream())
                     .forEach(each ->
                             Optional.ofNullable(each.value())
@@ -69,15 +79,9 @@ final class TallyWitness {
                 .toList();
     }
 
-    /// A log that has lost records may have had more than the witness has seen.
-    boolean mayHaveStored(String producer, long records) {
-        return !shortened.isEmpty()
-                || Math.abs(
-                                seen.keySet().stream()
-                                                .mapToLong(id -> inLog(producer, id).size())
-                                                .sum()
-                                        - records)
-                        <= 2;
+    /// The records of a producer that any log has had at a look.
+    long stored(String producer) {
+        return seen.keySet().stream().mapToLong(id -> inLog(producer, id).size()).sum();
     }
 
     /// The most duplicates that a producer can have stored.
@@ -138,8 +142,10 @@ final class TallyWitness {
                         && truth.history.count("\\d+ took " + id + ".*", 0) == 0;
         boolean areStoredRight =
                 isWhole
-                        ? stored == records.size()
-                                && (!hasChecksums || again == stored - Set.copyOf(records).size())
+                        ? stored >= records.size()
+                                && stored <= records.size() + tombstones.getOrDefault(id, 0L)
+                                && (!hasChecksums
+                                        || again == records.size() - Set.copyOf(records).size())
                         : stored >= records.size();
         String group = truth.plan(client).group();
         boolean areCommitsRight =

@@ -246,6 +246,12 @@ final class Witness {
                 .map(it -> logs.get(Look.logName(id, it.leader())));
     }
 
+    /// Of each replica that answers.
+    Stream<LoggedRecords> logsOf(String id) {
+        return nodes.keySet().stream()
+                .flatMap(node -> Stream.ofNullable(logs.get(Look.logName(id, node))));
+    }
+
     /// The records of the leader from an offset on; none if it does not answer.
     List<LoggedRecord> records(String id, long from) {
         Event.PartitionChanged it = partition(id);
