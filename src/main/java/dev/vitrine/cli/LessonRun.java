@@ -101,7 +101,7 @@ record LessonRun(
             outcome = playOtherChecks(lesson, outcome, text, to.text);
         }
         printWrong(outcome, to.err);
-        drawn.print(to.text, to.notes, to.err);
+        drawn.print(to.notes, to.err);
         if (written != null) {
             printVariations(written.finish(), "--compare leaves it out.", to.notes);
             to.text.println("Wrote " + Quantity.of(written.count(), "picture") + ".");

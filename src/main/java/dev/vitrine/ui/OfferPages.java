@@ -49,6 +49,12 @@ record OfferPages(
             case SETTINGS -> showSettings.run();
             case CLIENT_SETTINGS ->
                     view.model().selectedClient().ifPresent(client -> change(client, button));
+            case REMOVE_CLIENT ->
+                    view.model()
+                            .selectedClient()
+                            .ifPresent(client ->
+                                    current.controls()
+                                            .ifPresent(its -> its.run().workload().remove(client)));
             case DELAY_FRAME ->
                     Optional.ofNullable(now.traffic().frame(((Subject.OfFrame) thing).frame()))
                             .ifPresent(it -> forms.delayFrame(it, button));

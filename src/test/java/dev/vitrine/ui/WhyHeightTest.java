@@ -9,6 +9,34 @@ import org.junit.jupiter.api.Test;
 
 final class WhyHeightTest {
     @Test
+    void aViewLeavesTheStageItsReadableHeight() {
+        WindowParts window =
+                Fx.on(() -> CannedWindow.of(1_366, 768, 100, false, WindowPreferences.Look.LIGHT));
+        try {
+            Fx.on(() -> {
+                for (String tab : window.drawer().ids()) {
+                    window.tabs().open(tab);
+                    CannedWindow.settle(window);
+                    assertThat(
+                                    window.drawer()
+                                            .getScene()
+                                            .lookup("#stage")
+                                            .getLayoutBounds()
+                                            .getHeight())
+                            .as(tab)
+                            .isGreaterThanOrEqualTo(330);
+                }
+                return true;
+            });
+        } finally {
+            Fx.on(() -> {
+                window.close();
+                return true;
+            });
+        }
+    }
+
+    @Test
     void whyIsAsTallAsItsLinesAndOtherViewsKeepTheirHeight() {
         WindowParts window =
                 Fx.on(() -> CannedWindow.of(1_366, 768, 100, false, WindowPreferences.Look.LIGHT));

@@ -60,7 +60,7 @@ public final class RecordingFile {
     ///   read
     /// - 18: has `ClientDeclared`, and the age of the records in a request
     /// - 19: has the number of records that compaction removed
-    /// - 20: has the checksum of a batch that a leader stores
+    /// - 20: has the checksum of a batch that a leader stores, and `ClientRemoved`
     static final int VERSION = 20;
 
     /// The oldest version that can be read: the first release.

@@ -395,6 +395,11 @@ public final class Workload implements AutoCloseable {
         end(name, LessonProducer::crash, ReadingClient::crash);
     }
 
+    /// Takes a client that has ended off the stage.
+    public void remove(String name) {
+        events.accept(new Event.ClientRemoved(Event.OUTSIDE, clock.nowMs(), name));
+    }
+
     private void end(
             String name, Consumer<LessonProducer> ofProducer, Consumer<ReadingClient> ofConsumer) {
         LessonProducer producer;

@@ -1195,6 +1195,9 @@ public sealed interface Event {
             int node, long atMs, Map<String, Integer> topics, Map<String, Integer> groups)
             implements Event {}
 
+    /// The user has taken a client that has crashed or failed off the stage.
+    record ClientRemoved(int node, long atMs, String client) implements Event {}
+
     /// A consumer is told to stop, and is about to leave its group.
     record ConsumerStopping(int node, long atMs, String client) implements Event {}
 

@@ -337,6 +337,7 @@ public final class Projector implements Copyable {
                 runs.restoreOrdinals(e.groups());
             }
             case Event.ConsumerStopping e -> runs.stopping(e);
+            case Event.ClientRemoved e -> clients.removed(e.client());
             case Event.ClientStopped e -> {
                 clients.stopped(e);
                 groups.clientStopped(e);

@@ -60,7 +60,6 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -376,8 +375,14 @@ public final class GridStage implements Arrangement {
         unseen.forEach(each ->
                 hidden.add(new StageButton.Hidden(each.name(), new Subject.OfClient(each.name()))));
         for (GridGroup each : frame.hidden()) {
-            Subject subject = Objects.requireNonNull(each.element().subject());
-            hidden.add(new StageButton.Hidden(each.name(), subject));
+            if (each.element().subject() instanceof Subject.OfGroup group) {
+                hidden.add(new StageButton.Hidden(each.name(), group));
+            } else {
+                each.clients()
+                        .forEach(name ->
+                                hidden.add(
+                                        new StageButton.Hidden(name, new Subject.OfClient(name))));
+            }
         }
         if (!hidden.isEmpty()) {
             double x = scene.options().isLesson() ? readersLine().x() : end + BUTTON_GAP;

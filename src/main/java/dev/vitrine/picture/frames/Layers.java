@@ -1,5 +1,6 @@
 package dev.vitrine.picture.frames;
 
+import dev.vitrine.lesson.Sign;
 import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
@@ -8,6 +9,7 @@ import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.TakenPlaces;
 import dev.vitrine.picture.shapes.TextMeasure;
 import dev.vitrine.picture.signs.Callout;
+import dev.vitrine.picture.signs.Note;
 import dev.vitrine.picture.signs.Placer;
 
 /// The layers of the stage at rest, and the placer that knows them all.
@@ -25,9 +27,14 @@ record Layers(DrawingBuilder below, DrawingBuilder above, DrawingBuilder top, Pl
                 above,
                 top,
                 new Placer(
-                        above,
-                        new TakenPlaces(below, above, top),
-                        note -> note.isReferenced() || !scene.episode().hides(note.meaning())));
+                        above, new TakenPlaces(below, above, top), note -> isShown(note, scene)));
+    }
+
+    /// Whatever rule has made a note, the terms that its sign declares must be explained.
+    private static boolean isShown(Note note, StageScene scene) {
+        Sign sign = note.meaning().sign();
+        return note.isReferenced()
+                || ((sign == null || scene.allows(sign)) && !scene.episode().hides(note.meaning()));
     }
 
     /// Places the notes, and then the words of the lesson and the marks of its question.

@@ -11,12 +11,12 @@ import java.util.List;
 
 /// The colours of clients and groups. They stay for the whole run, and the members of a group have
 /// the group's colour. All producers have one quiet colour. No client has the hue of one of the
-/// first partitions.
+/// first partitions, and none is near a colour of trouble.
 public final class ClientColours {
     /// @param fill for marks
     public record Pair(Colour fill, Colour text) {}
 
-    private static final List<Pair> READERS = List.of(hue(5), own(Colour.OLIVE), own(Colour.CYAN));
+    private static final List<Pair> READERS = List.of(hue(5), own(Colour.CYAN), own(Colour.PLUM));
 
     private ClientColours() {}
 

@@ -14,12 +14,14 @@ import java.util.Map;
 /// @param firstRows the hue of each topic's first row, where the rows are counted through
 /// @param coloursTopics whether all partitions of a topic have one colour
 /// @param kept those that a lesson has given, by topic
+/// @param keepsGiven false where topics stand side by side, which have hues of their own
 record Hues(
         Map<String, Integer> ordinals,
         Map<String, Integer> firstRows,
         Map<String, List<Integer>> kept,
         boolean coloursTopics,
-        boolean isLesson) {
+        boolean isLesson,
+        boolean keepsGiven) {
     /// The last hue belongs to the first group.
     private static final int OF_LOGS = Colour.HUES - 1;
 
@@ -67,13 +69,23 @@ record Hues(
                                         .getOrDefault(topic.name(), 0));
             }
         }
-        return new Hues(ordinals, firstRows, kept, coloursTopics, scene.options().isLesson());
+        return new Hues(
+                ordinals,
+                firstRows,
+                kept,
+                coloursTopics,
+                scene.options().isLesson(),
+                inARow.isEmpty());
     }
 
     /// A lesson takes the later hues only where the first ones are too few. In free play a hue
     /// depends on nothing that can change: the partitions of the first topic take the hues in turn,
     /// and each other topic has one.
     int of(TopicPartition id) {
+        List<Integer> given = kept.getOrDefault(id.topic(), List.of());
+        if (id.partition() < given.size() && (!isLesson || keepsGiven)) {
+            return given.get(id.partition());
+        }
         int topic = ordinals.getOrDefault(id.topic(), 0);
         int partition = coloursTopics ? 0 : id.partition();
         if (firstRows.size() > 1) {
@@ -82,9 +94,6 @@ record Hues(
         if (isLesson) {
             return partition < PER_TOPIC ? (topic + partition) % PER_TOPIC : partition;
         }
-        List<Integer> given = kept.getOrDefault(id.topic(), List.of());
-        return id.partition() < given.size()
-                ? given.get(id.partition())
-                : Math.floorMod(topic == 0 ? partition : topic * PER_TOPIC, OF_LOGS);
+        return Math.floorMod(topic == 0 ? partition : topic * PER_TOPIC, OF_LOGS);
     }
 }

@@ -125,9 +125,7 @@ public record ReferencedElements(Reference reference, List<DrawnElement> element
             if (!visible.inset(-1).contains(box)) {
                 return Optional.of("it is cut off");
             } else if (side < SIDE_MIN) {
-                return Optional.of(
-                        "it has only %d pixels, and needs %d"
-                                .formatted((int) side, (int) SIDE_MIN));
+                return Optional.of("it is too small to see");
             }
         }
         return Optional.empty();

@@ -336,6 +336,15 @@ public final class StageScene {
         return options.refersTo(sign, id, offset);
     }
 
+    /// Whether the step refers to a sign at a single partition or replica.
+    public boolean refersToOneLog(Sign sign) {
+        return options.references().stream()
+                .filter(each -> each.sign() == sign)
+                .flatMap(each -> each.subjects().stream())
+                .anyMatch(each ->
+                        each instanceof Subject.OfReplica || each instanceof Subject.OfPartition);
+    }
+
     /// Whether the step refers to a thing, or to a sign of it.
     public boolean refersTo(Subject thing) {
         return options.references().stream().anyMatch(each -> each.subjects().contains(thing));

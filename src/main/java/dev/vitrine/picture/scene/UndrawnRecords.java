@@ -21,8 +21,8 @@ public record UndrawnRecords(List<DrawnElement> all) {
     private static final Pattern COUNT =
             Pattern.compile(
                     "(?i)^(?:all |these |the"
-                            + " )?(\\d{1,9}|two|three|four|five|six|seven|eight|nine|ten)"
-                            + " (?!times|deliveries)\\p{L}");
+                        + " )?(\\d{1,9}|two|three|four|five|six|seven|eight|nine|ten) (?:\\p{L}+"
+                        + " )?(?:records|messages|events|orders|payments|of them|Nachrichten)\\b");
     private static final List<String> NUMBERS =
             List.of("two", "three", "four", "five", "six", "seven", "eight", "nine", "ten");
 
@@ -67,7 +67,8 @@ public record UndrawnRecords(List<DrawnElement> all) {
                                 : Stream.empty());
     }
 
-    /// A phrase that begins with a number and refers to a sign at records counts these records.
+    /// A phrase that begins with a number and a word for records, and refers to a sign at records
+    /// counts these records.
     private Optional<String> counted(Reference reference) {
         Matcher count = COUNT.matcher(reference.phrase());
         if (!reference.has(SignTrait.NEEDS_CELLS) || !count.find()) {

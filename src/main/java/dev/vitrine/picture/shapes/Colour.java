@@ -55,7 +55,7 @@ public enum Colour {
     HUE_5_TEXT,
     HUE_6_TEXT,
     /// For clients, as a fill and as text. No partition has them.
-    OLIVE,
+    PLUM,
     CYAN,
     SLATE;
 

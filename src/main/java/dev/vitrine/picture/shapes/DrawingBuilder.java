@@ -4,6 +4,7 @@ import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -78,6 +79,11 @@ public final class DrawingBuilder {
     /// How many elements there are.
     public int elementCount() {
         return elements.size();
+    }
+
+    /// The elements so far.
+    public List<DrawnElement> elements() {
+        return Collections.unmodifiableList(elements);
     }
 
     /// The shapes so far.

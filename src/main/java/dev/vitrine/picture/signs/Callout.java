@@ -9,6 +9,8 @@ import dev.vitrine.picture.shapes.TakenPlaces;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// A pill that must be shown whatever is drawn already: a word that a lesson pins to a thing, or
 /// the mark of an answer. It stands above or below its thing where it covers no text and little
@@ -70,10 +72,18 @@ public record Callout(DrawingBuilder drawing, TakenPlaces taken, Box area) {
     }
 
     /// Draws the pill only if it covers no text.
-    public Optional<Box> drawIfFree(Box thing, String text, Colour colour) {
-        return Optional.of(place(thing, drawing.pillWidth(text), false))
+    ///
+    /// @param isAtThing whether a place is nearer to its thing than to others. If no such place is
+    ///   free, the line to the thing says whose the pill is
+    public Optional<Box> drawIfFree(
+            Box thing, String text, Colour colour, Predicate<Box> isAtThing) {
+        double width = drawing.pillWidth(text);
+        return Stream.of(isAtThing, (Predicate<Box>) _ -> true)
+                .flatMap(isWanted ->
+                        Stream.of(place(thing, width, false, isWanted)).filter(isWanted))
                 .filter(place ->
                         area.contains(place) && taken.hasNoText(place.inset(-TakenPlaces.APART)))
+                .findFirst()
                 .map(place -> draw(thing, place, text, colour));
     }
 
@@ -98,6 +108,10 @@ public record Callout(DrawingBuilder drawing, TakenPlaces taken, Box area) {
     }
 
     private Box place(Box thing, double width, boolean mayLieInside) {
+        return place(thing, width, mayLieInside, _ -> true);
+    }
+
+    private Box place(Box thing, double width, boolean mayLieInside, Predicate<Box> isAllowed) {
         // A card of one line has room only beside its name.
         if (mayLieInside && thing.height() < 3 * HEIGHT) {
             for (double x = thing.x() + EDGE; x + width + EDGE <= thing.right(); x += STEP) {
@@ -127,7 +141,7 @@ public record Callout(DrawingBuilder drawing, TakenPlaces taken, Box area) {
                                             : place.area())
                                     + (mayLieInside && hidesEdge(place, thing) ? ON_EDGE_COST : 0)
                                     + DISTANCE_COST * (gap + (dx == 0 ? 0 : EDGE));
-                    if (area.contains(place) && cost < least) {
+                    if (area.contains(place) && cost < least && isAllowed.test(place)) {
                         best = place;
                         least = cost;
                     }

@@ -11,6 +11,7 @@ import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.shapes.TextStyle;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Words about a thing on the stage.
 ///
@@ -60,6 +61,17 @@ public record Note(
 
     public static Note of(String id, Look look, SignMeaning meaning, String... forms) {
         return new Note(id, List.of(forms), look, meaning, Anchor.NAME, false, "");
+    }
+
+    public Note alsoAbout(List<Subject> more) {
+        SignMeaning both =
+                new SignMeaning(
+                        meaning.sign(),
+                        meaning.isThing(),
+                        Stream.concat(meaning.about().stream(), more.stream()).distinct().toList(),
+                        meaning.offsets(),
+                        meaning.colour());
+        return new Note(id, forms, look, both, at, isReferenced, tip);
     }
 
     public Note withTip(String words) {

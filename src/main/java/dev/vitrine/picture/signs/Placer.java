@@ -24,8 +24,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Gives each sign of the stage a free place. It serves first those that a text refers to, and then
-/// the others in their order. A note gets its longest form that fits anywhere.
+/// Gives each sign of the stage a free place at its thing; see [Owners].
+///
+/// It serves first those that a text refers to, and then the others in their order. A note gets its
+/// longest form that fits anywhere.
 public final class Placer {
     /// Between a note and its neighbours in a line.
     private static final double GAP = 6;
@@ -79,6 +81,9 @@ public final class Placer {
 
     /// The whole stage; null until the signs are served.
     private @Nullable Box stage;
+
+    /// Null until a note needs them.
+    private @Nullable Owners owners;
 
     /// @param drawing gets the notes
     public Placer(DrawingBuilder drawing, TakenPlaces taken) {
@@ -185,7 +190,8 @@ public final class Placer {
                                         DrawingBuilder.PILL_HEIGHT)
                                 .filter(box ->
                                         line.width() > 0
-                                                && box.height() == DrawingBuilder.PILL_HEIGHT);
+                                                && box.height() == DrawingBuilder.PILL_HEIGHT
+                                                && isAtItsThing(note, box));
                 if (free.isPresent()) {
                     Box box = free.get();
                     drawing.add(
@@ -214,7 +220,11 @@ public final class Placer {
                             .filter(_ -> !text.isEmpty())
                             .flatMap(thing ->
                                     new Callout(drawing, taken, area)
-                                            .drawIfFree(thing, text, note.meaning().colour()));
+                                            .drawIfFree(
+                                                    thing,
+                                                    text,
+                                                    note.meaning().colour(),
+                                                    place -> isAtItsThing(note, place)));
             if (box.isPresent()) {
                 drawing.add(note.element(text, box.get()));
                 return;
@@ -255,6 +265,13 @@ public final class Placer {
         }
     }
 
+    private boolean isAtItsThing(Note note, Box place) {
+        if (owners == null) {
+            owners = new Owners(drawing.elements());
+        }
+        return owners.fits(note.meaning(), place);
+    }
+
     /// Whether words suit a bar or a bracket along some cells.
     static boolean fits(Look look, double width, Box cells) {
         return Math.ceil(width) <= cells.width() + (look == Look.BAR ? 3 : -2) * GAP;
@@ -282,7 +299,9 @@ public final class Placer {
         Look look = note.look();
         double height = look.isPill() ? DrawingBuilder.PILL_HEIGHT : look.style().height();
         for (Place place : places) {
-            Optional<Box> free = find(place, width, height);
+            Optional<Box> free =
+                    find(place, width, height)
+                            .filter(box -> cells != null || isAtItsThing(note, box));
             if (free.isPresent()) {
                 Box box = paint(note, text, free.get(), place.on(), cells);
                 written.add(note.forms());

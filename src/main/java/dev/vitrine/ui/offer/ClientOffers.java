@@ -39,7 +39,8 @@ record ClientOffers(Offers offers, ClientView client) {
                             Offer.of(
                                     Offer.RESTART,
                                     say("Restart"),
-                                    Change.of(start, new Action.StopClient(name))));
+                                    Change.of(start, new Action.StopClient(name))),
+                            Offer.of("remove", say("Remove"), Page.REMOVE_CLIENT));
         }
         List<Offer> all = new ArrayList<>();
         if (client.produces()) {

@@ -68,7 +68,7 @@ public record Offer(String id, String text, String refusal, String note, Effect 
     /// Several offers under one name.
     public record Choice(List<Offer> offers) implements Effect {}
 
-    /// Opens a view or a form about the thing.
+    /// Opens a view or a form about the thing, or takes its card off the stage.
     public enum Page implements Effect {
         WHY,
         RECORDS,
@@ -77,6 +77,7 @@ public record Offer(String id, String text, String refusal, String note, Effect 
         SEND_RECORD,
         SETTINGS,
         CLIENT_SETTINGS,
+        REMOVE_CLIENT,
         BYTES,
         DELAY_FRAME,
         CLOCK,

@@ -151,7 +151,15 @@ public record Offers(Snapshot now, @Nullable LiveRun run) {
                                     new Lesson.TopicPlan(topic, 1, 1, List.of(), Map.of())));
             case ADD_FAULT ->
                     Stream.of(Action.of(new Fault.Drop(Route.of(LinkEnd.of(node), LinkEnd.ANY))));
-            case WHY, RECORDS, REPLICAS, SEARCH, SETTINGS, CLIENT_SETTINGS, BYTES, DELAY_FRAME ->
+            case WHY,
+                    RECORDS,
+                    REPLICAS,
+                    SEARCH,
+                    SETTINGS,
+                    CLIENT_SETTINGS,
+                    REMOVE_CLIENT,
+                    BYTES,
+                    DELAY_FRAME ->
                     Stream.empty();
         };
     }

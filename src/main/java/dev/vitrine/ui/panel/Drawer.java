@@ -52,6 +52,10 @@ public final class Drawer extends BorderPane {
     /// The stage keeps this height as long as the drawer has [#HEIGHT_MIN].
     private static final double STAGE_HEIGHT = 220;
 
+    /// The height at which the grid of three partitions is readable. A view leaves it to the stage,
+    /// unless the user chose a height.
+    private static final double STAGE_READABLE = 340;
+
     /// Where the stage would get less than this, both get the same.
     private static final double HEIGHT_MIN = 120;
 
@@ -277,11 +281,14 @@ public final class Drawer extends BorderPane {
 
     private void fit() {
         boolean isStory = STORY.equals(shown.get());
-        double suitable = isStory ? HEIGHT : Math.max(HEIGHT, room * VIEW_SHARE);
+        double shared = room > 0 ? room - others : Double.POSITIVE_INFINITY;
+        double suitable =
+                isStory
+                        ? HEIGHT
+                        : Math.max(HEIGHT, Math.min(room * VIEW_SHARE, shared - STAGE_READABLE));
         double around = snappedTopInset() + getTop().prefHeight(-1) + snappedBottomInset();
         double wanted =
                 Math.min(chosen > 0 ? chosen : Math.round(suitable), Math.ceil(around + needed));
-        double shared = room > 0 ? room - others : Double.POSITIVE_INFINITY;
         double least = Math.clamp(Math.floor(shared / 2), 0, HEIGHT_MIN);
         double height =
                 isFolded

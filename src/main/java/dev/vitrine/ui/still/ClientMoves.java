@@ -10,6 +10,7 @@ import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.DrawnElement.Role;
 import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.picture.signs.StageMeasure;
 
 import org.jspecify.annotations.Nullable;
 

@@ -13,6 +13,7 @@ import dev.vitrine.picture.scene.UndrawnRecords;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.signs.Dropped;
+import dev.vitrine.picture.signs.StageMeasure;
 import dev.vitrine.picture.words.ShownQuestion;
 import dev.vitrine.run.player.Audience;
 import dev.vitrine.ui.draw.DrawingView;
@@ -67,7 +68,8 @@ public final class ReferenceCheck extends StillLesson {
         /// Something overlaps, touches or is crossed by a wire.
         default void crowded(String sentence) {}
 
-        /// Something has moved without a cause.
+        /// Something has moved without a cause. An author can do nothing about that, so only tests
+        /// ask.
         default void jumped(String sentence) {}
 
         /// The number of labels in a picture on the laptop, without records and offsets.
@@ -127,7 +129,7 @@ public final class ReferenceCheck extends StillLesson {
         StageMeasure now = new StageMeasure(stage);
         ClientMoves clients = new ClientMoves(stage, shown());
         String moment = "In step %s %s, ".formatted(name, where);
-        now.faults().forEach(fault -> listener.crowded(moment + fault + "."));
+        now.warnings().forEach(warning -> listener.crowded(moment + warning));
         boolean hasOutput = !window.model().references().outputsProperty().get().isEmpty();
         Box area = new Box(0, 0, stage.width(), stage.height());
         boolean makesRoom = (hasOutput || hadOutput) && !area.equals(areaBefore);

@@ -9,6 +9,7 @@ import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.LayoutFaults;
 import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.picture.signs.StageMeasure;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -177,6 +178,9 @@ final class CloseUps {
                                         "%s a phone cuts a label of %s: \"%s\""
                                                 .formatted(where, what, text)));
             }
+        }
+        for (String each : new StageMeasure(narrow).warnings()) {
+            all.add("%s on a phone, %s".formatted(where, each.replaceFirst("\\.$", "")));
         }
         return all;
     }

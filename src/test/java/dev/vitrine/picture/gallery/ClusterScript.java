@@ -31,6 +31,7 @@ final class ClusterScript {
     private static final int BYTES_PER_RECORD = 106;
 
     private final Projector projector = new Projector();
+    private List<String> racks = List.of();
     private final EventValidator told = new EventValidator();
     private final Consumer<Event> listener;
     private final Map<String, Integer> coordinators = new LinkedHashMap<>();
@@ -92,6 +93,11 @@ final class ClusterScript {
         return told.up();
     }
 
+    /// Call it before the nodes start.
+    void setRacks(List<String> names) {
+        racks = names;
+    }
+
     void nodes(int count) {
         for (int node = 1; node <= count; node++) {
             start(node);
@@ -103,7 +109,13 @@ final class ClusterScript {
     void start(int node) {
         emit(
                 new Event.NodeStarted(
-                        node, nowMs, true, true, FIRST_PORT + node - 1, 29_091 + node, ""));
+                        node,
+                        nowMs,
+                        true,
+                        true,
+                        FIRST_PORT + node - 1,
+                        29_091 + node,
+                        racks.isEmpty() ? "" : racks.get((node - 1) % racks.size())));
         for (Event.TopicCreated topic : told.topics()) {
             emit(
                     new Event.TopicCreated(

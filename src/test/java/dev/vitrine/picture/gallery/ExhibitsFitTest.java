@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.LayoutFaults;
 import dev.vitrine.picture.shapes.LayoutFaults.Fault;
+import dev.vitrine.picture.signs.StageMeasure;
 import dev.vitrine.ui.Enlarging;
 import dev.vitrine.ui.Fx;
-import dev.vitrine.ui.still.StageMeasure;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -16,10 +16,10 @@ import dev.vitrine.picture.shapes.DrawingInput;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.RecordHighlight;
 import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.signs.StageMeasure;
 import dev.vitrine.ui.Fx;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.draw.FontMeasure;
-import dev.vitrine.ui.still.StageMeasure;
 import dev.vitrine.ui.theme.Theme;
 
 import org.jspecify.annotations.Nullable;

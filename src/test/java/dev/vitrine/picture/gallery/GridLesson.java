@@ -23,7 +23,7 @@ import dev.vitrine.picture.scene.StageOptions;
 import dev.vitrine.picture.scene.StepNeeds;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawnElement;
-import dev.vitrine.ui.still.StageMeasure;
+import dev.vitrine.picture.signs.StageMeasure;
 
 import org.jspecify.annotations.Nullable;
 

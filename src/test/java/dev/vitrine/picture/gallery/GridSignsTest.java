@@ -18,7 +18,7 @@ import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.Shape;
-import dev.vitrine.ui.still.StageMeasure;
+import dev.vitrine.picture.signs.StageMeasure;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -20,7 +20,7 @@ import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.picture.signs.LogLines;
-import dev.vitrine.ui.still.StageMeasure;
+import dev.vitrine.picture.signs.StageMeasure;
 import dev.vitrine.ui.web.PageFormat;
 
 import org.junit.jupiter.params.ParameterizedTest;

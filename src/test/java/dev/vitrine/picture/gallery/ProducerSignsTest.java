@@ -29,10 +29,10 @@ import dev.vitrine.picture.shapes.LayoutFaults;
 import dev.vitrine.picture.shapes.Paint;
 import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.picture.signs.StageMeasure;
 import dev.vitrine.run.RecordRow;
 import dev.vitrine.ui.Fx;
 import dev.vitrine.ui.draw.FontMeasure;
-import dev.vitrine.ui.still.StageMeasure;
 import dev.vitrine.ui.theme.Theme;
 
 import org.jspecify.annotations.Nullable;

@@ -13,7 +13,7 @@ import dev.vitrine.picture.StageLayout;
 import dev.vitrine.picture.Stages;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawnElement;
-import dev.vitrine.ui.still.StageMeasure;
+import dev.vitrine.picture.signs.StageMeasure;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -209,7 +209,7 @@ final class SteadyGridTest extends GridLesson {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"Metadata", "Fetch", "Produce"})
+    @ValueSource(strings = {"Metadata", "Produce"})
     void visitorMovesNothing(String api) {
         List<String> things = List.of("client-shop", "broker-3", "group-kitchen");
         List<Box> before = things.stream().map(this::box).toList();
@@ -219,6 +219,15 @@ final class SteadyGridTest extends GridLesson {
 
         assertThat(things.stream().map(this::box)).isEqualTo(before);
         assertThat(ids("client-kcat")).hasSize(1);
+    }
+
+    @Test
+    void aReaderWithoutAGroupStandsRightOfTheBrokers() {
+        script.connect("kcat", 1, "librdkafka");
+        script.ask("kcat", 1, "Fetch", "orders-0");
+
+        assertThat(ids("client-kcat")).hasSize(1);
+        assertThat(box(ids("client-kcat").getFirst()).x()).isGreaterThan(box("broker-3").right());
     }
 
     @ParameterizedTest

@@ -48,7 +48,7 @@ class ThemeTest {
                 new ArrayList<>(List.of(Colour.TEXT, Colour.MUTED, Colour.WARNING_TEXT));
         texts.add(Colour.GOOD_TEXT);
         texts.add(Colour.DANGER_TEXT);
-        texts.addAll(List.of(Colour.OLIVE, Colour.CYAN, Colour.SLATE));
+        texts.addAll(List.of(Colour.PLUM, Colour.CYAN, Colour.SLATE));
         for (int hue = 0; hue < Colour.HUES; hue++) {
             texts.add(Colour.hueText(hue));
         }
@@ -114,6 +114,31 @@ class ThemeTest {
                                             Math.hypot(one[0] - other[0], one[1] - other[1]),
                                             one[2] - other[2]))
                             .as("hues %d and %d", a + 1, b + 1)
+                            .isGreaterThanOrEqualTo(APART_MIN);
+                }
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(Theme.class)
+    void noGroupHasAColourOfTroubleForAnyEye(Theme theme) {
+        for (double[][] sight : SIGHTS) {
+            for (Colour group :
+                    List.of(Colour.hue(5), Colour.hueText(5), Colour.CYAN, Colour.PLUM)) {
+                for (Colour trouble :
+                        List.of(
+                                Colour.WARNING,
+                                Colour.WARNING_TEXT,
+                                Colour.DANGER,
+                                Colour.DANGER_TEXT)) {
+                    double[] one = lab(seen(Theme.fx(theme.palette().color(group)), sight));
+                    double[] other = lab(seen(Theme.fx(theme.palette().color(trouble)), sight));
+                    assertThat(
+                                    Math.hypot(
+                                            Math.hypot(one[0] - other[0], one[1] - other[1]),
+                                            one[2] - other[2]))
+                            .as("%s and %s", group, trouble)
                             .isGreaterThanOrEqualTo(APART_MIN);
                 }
             }

@@ -454,10 +454,19 @@ public final class ClientsFold implements Copyable {
                         client.goneAtMs != ClientView.HERE
                                 && nowMs - client.goneAtMs > SnapshotLimits.GONE_CLIENT_KEPT_MS
                                 && !connections.containsValue(client.name)
-                                && !(client.consumes
-                                        && clients.size() < SnapshotLimits.CLIENTS_MAX / 2
-                                        && runs.view(client.name, false, "").hasCrashed()));
+                                && !staysUntilRemoved(client));
         runs.retain(clients.keySet());
+    }
+
+    /// A client of the app that has crashed or failed stays, as a killed broker does.
+    private boolean staysUntilRemoved(Client client) {
+        return clients.size() < SnapshotLimits.CLIENTS_MAX / 2
+                && (!client.exception.isEmpty() || runs.view(client.name, false, "").hasCrashed());
+    }
+
+    public void removed(String name) {
+        clients.computeIfPresent(
+                name, (_, client) -> client.goneAtMs == ClientView.HERE ? client : null);
     }
 
     public List<ClientView> view(long nowMs, DeliveriesFold deliveries, AccountsFold accounts) {

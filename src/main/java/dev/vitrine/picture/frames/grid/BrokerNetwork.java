@@ -205,13 +205,26 @@ record BrokerNetwork(Grid grid) {
                                     "cut-" + node.id(),
                                     Note.Look.STRONG,
                                     SignMeaning.ofWords(Colour.DANGER_TEXT, broker),
-                                    text),
+                                    text,
+                                    say("cut")),
                             List.of(
                                     Place.leftIn(
                                             new Box(
                                                     box.right() + PLUG,
                                                     box.y() + 2,
-                                                    column.width() - HEIGHT - PLUG,
+                                                    Math.min(
+                                                            column.width() - HEIGHT - PLUG,
+                                                            grid.frame().allBrokers().right()
+                                                                    + GridFrame.GAP
+                                                                    - box.right()
+                                                                    - PLUG),
+                                                    HEIGHT - PLUG),
+                                            ON),
+                                    Place.rightIn(
+                                            new Box(
+                                                    column.x(),
+                                                    box.y() + 2,
+                                                    box.x() - PLUG - column.x(),
                                                     HEIGHT - PLUG),
                                             ON)));
         }

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.DoubleFunction;
 
-/// A group, or a consumer without one.
+/// A group, or consumers without one that read different partitions.
 ///
 /// @param titles the longest first
 /// @param element of its frame, at any place
@@ -41,9 +41,10 @@ public record GridGroup(
     /// @param isReferenced whether a text refers to it
     /// @param notes the most important first
     /// @param parts of its card, by its width. One that has room replaces the note with its id
+    /// @param names one, or those of all members that read its rows together
     /// @param client its id; empty for several, and for one that has not started
     public record Member(
-            String name,
+            List<String> names,
             String client,
             DrawnElement element,
             boolean isHere,
@@ -52,7 +53,11 @@ public record GridGroup(
             boolean isSelected,
             List<Note> notes,
             DoubleFunction<List<CardPart>> parts,
-            List<Handle> handles) {}
+            List<Handle> handles) {
+        public String name() {
+            return String.join(", ", names);
+        }
+    }
 
     /// What a group says in the row of a partition.
     ///

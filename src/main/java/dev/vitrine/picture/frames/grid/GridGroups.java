@@ -1,11 +1,14 @@
 package dev.vitrine.picture.frames.grid;
 
+import static dev.vitrine.picture.shapes.NumberFormats.grouped;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.cluster.workload.ConsumerPlan;
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.lesson.Action;
+import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
+import dev.vitrine.model.projection.snapshot.FetchPosition;
 import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.model.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.model.projection.snapshot.Snapshot.Lag;
@@ -25,10 +28,12 @@ import dev.vitrine.picture.scene.Traces;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.signs.Note;
 import dev.vitrine.picture.signs.rules.GroupRule;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -71,7 +76,7 @@ record GridGroups(StageScene scene, Highlight highlight, ClientSummary summary) 
                     || (scene.options().showsInternals()
                             && client.group() == null
                             && !client.isHere())) {
-                alone.add(alone(client));
+                join(alone, alone(client));
             } else {
                 groups.computeIfAbsent(client.groupName(), _ -> new ArrayList<>()).add(client);
             }
@@ -83,6 +88,36 @@ record GridGroups(StageScene scene, Highlight highlight, ClientSummary summary) 
                 .forEach(name -> all.add(group(name, groups.getOrDefault(name, List.of()))));
         all.addAll(alone);
         return all;
+    }
+
+    /// Consumers without a group share a column, unless they read the same partition.
+    private static void join(List<GridGroup> columns, GridGroup reader) {
+        for (int i = 0; i < columns.size(); i++) {
+            GridGroup column = columns.get(i);
+            if (!reader.rows().isEmpty()
+                    && !column.rows().isEmpty()
+                    && Collections.disjoint(column.rows().keySet(), reader.rows().keySet())) {
+                Map<TopicPartition, Assignment> rows = new LinkedHashMap<>(column.rows());
+                rows.putAll(reader.rows());
+                columns.set(
+                        i,
+                        new GridGroup(
+                                column.name(),
+                                column.titles(),
+                                column.colour(),
+                                column.element(),
+                                Math.max(column.rank(), reader.rank()),
+                                false,
+                                List.of(),
+                                Stream.concat(column.clients().stream(), reader.clients().stream())
+                                        .toList(),
+                                rows,
+                                Stream.concat(column.spare().stream(), reader.spare().stream())
+                                        .toList()));
+                return;
+            }
+        }
+        columns.add(reader);
     }
 
     private GridMembers members() {
@@ -193,7 +228,9 @@ record GridGroups(StageScene scene, Highlight highlight, ClientSummary summary) 
         ClientView view = client.view();
         for (Link link : view == null ? List.<Link>of() : view.links()) {
             for (TopicPartition id : link.fetched()) {
-                rows.put(id, new Assignment(member, unowned(client.name(), id), List.of()));
+                rows.put(
+                        id,
+                        new Assignment(member, unowned(client.name(), id), position(client, id)));
             }
         }
         boolean hasRow = scene.partitions().stream().anyMatch(each -> rows.containsKey(each.id()));
@@ -215,6 +252,23 @@ record GridGroups(StageScene scene, Highlight highlight, ClientSummary summary) 
                 List.of(client.name()),
                 rows,
                 hasRow ? List.of() : List.of(member));
+    }
+
+    /// Without a commit, only its fetches show how far it has come.
+    private List<Note> position(StageClient client, TopicPartition id) {
+        FetchPosition reading = scene.snapshot().usage().reading(client.name(), id);
+        return reading == null || !scene.shows(Sign.LAG)
+                ? List.of()
+                : List.of(
+                        Note.of(
+                                "position-" + id + "-" + client.name(),
+                                Note.Look.QUIET,
+                                SignMeaning.ofWords(
+                                        Colour.MUTED,
+                                        new Subject.OfClient(client.name()),
+                                        new Subject.OfPartition(id.topic(), id.partition())),
+                                say("fetches at %s", grouped(reading.position())),
+                                grouped(reading.position())));
     }
 
     private Note unowned(String group, TopicPartition id) {

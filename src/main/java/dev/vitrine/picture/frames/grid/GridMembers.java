@@ -40,9 +40,6 @@ import java.util.stream.Collectors;
 /// Says what the card of a consumer in the grid has.
 record GridMembers(StageScene scene, Highlight highlight, ClientSummary summary) {
 
-    /// A card of more members only counts them.
-    private static final int NAMED_MAX = 3;
-
     Member of(StageClient client) {
         ClientView view = client.view();
         RecordContents contents = summary.contents();
@@ -80,7 +77,7 @@ record GridMembers(StageScene scene, Highlight highlight, ClientSummary summary)
         own.addAll(received(client, state));
         String tip = say("client id %s", client.name());
         return new Member(
-                scene.nameOf(client.name()),
+                List.of(scene.nameOf(client.name())),
                 client.name(),
                 ClientCard.element(client, scene.options(), tip, GridGroups.NOWHERE)
                         .with(SignMeaning.ofThing(colour, about)),
@@ -158,7 +155,7 @@ record GridMembers(StageScene scene, Highlight highlight, ClientSummary summary)
         String name = scene.nameOf(plan.name());
         SignMeaning state = SignMeaning.ofWords(Colour.MUTED, subject);
         return new Member(
-                name,
+                List.of(name),
                 "",
                 new DrawnElement(
                                 "outline-" + plan.name(),
@@ -208,7 +205,7 @@ record GridMembers(StageScene scene, Highlight highlight, ClientSummary summary)
         countHolders(notes, "holds-" + id, SignMeaning.of(Sign.HOLDS, head.colour(), about));
         DrawnElement element =
                 new DrawnElement(
-                        "members-" + head.name() + (isLesson ? "-" + id : ""),
+                        "members-" + head.name() + "-" + id,
                         DrawnElement.Role.MEMBER,
                         names,
                         "OWNS",
@@ -216,15 +213,9 @@ record GridMembers(StageScene scene, Highlight highlight, ClientSummary summary)
                         GridGroups.NOWHERE,
                         new Subject.OfGroup(head.name()));
         return new Member(
-                isLesson && members.size() <= NAMED_MAX
-                        ? names
-                        : say(
-                                head.group() != null && head.group().isShared()
-                                        ? "%s {member|members}"
-                                        : "%s {consumer|consumers}",
-                                members.size()),
+                members.stream().map(Member::name).toList(),
                 "",
-                isLesson ? element.with(SignMeaning.ofThing(head.colour(), about)) : element,
+                element.with(SignMeaning.ofThing(head.colour(), about)),
                 true,
                 PartState.HEALTHY,
                 false,

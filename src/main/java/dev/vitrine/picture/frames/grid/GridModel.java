@@ -76,7 +76,8 @@ public record GridModel(
                                 .filter(each ->
                                         !each.isSelected()
                                                 && !each.clients().isEmpty()
-                                                && each.clients().stream().allMatch(visitors::has))
+                                                && each.clients().stream().allMatch(visitors::has)
+                                                && !readsAlone(each, scene))
                                 .toList());
         if (!visiting.isEmpty() && visiting.size() == readers.size()) {
             visiting.removeFirst();
@@ -94,14 +95,24 @@ public record GridModel(
                 .toList();
     }
 
+    /// A running reader without a group never commits. It is no visitor for that reason.
+    private static boolean readsAlone(GridGroup column, StageScene scene) {
+        return !column.rows().isEmpty()
+                && column.clients().stream()
+                        .map(scene.snapshot()::client)
+                        .anyMatch(each -> each != null && each.isHere() && each.group().isEmpty());
+    }
+
     /// The groups whose marks the leader's log has. At most one of them is a consumer group, with a
     /// flag and ticks: the one that the text names, or the selected one, or the only one.
     List<GroupView> marked(TopicPartition id) {
-        // At rest, the bar in a group's column says how far it has come.
+        // At rest, the bar in a group's column says how far it has come. It cannot show the locks
+        // of a share group.
         List<GroupView> shown =
                 scene.shownGroups().shown(id).stream()
                         .filter(group ->
                                 scene.isNarrow()
+                                        || group.isShared()
                                         || scene.details().ofGroup(group.name())
                                         || scene.details().ofLeader(id))
                         .toList();
@@ -121,11 +132,13 @@ public record GridModel(
                                                                                     .containsKey(
                                                                                             id))))
                             .toList();
-            return withColumn.stream()
-                    .filter(group ->
-                            withColumn.size() == 1
-                                    || highlight.subjects().stream()
-                                            .anyMatch(thing -> isOf(group, thing)))
+            return Stream.concat(
+                            withColumn.stream()
+                                    .filter(group ->
+                                            withColumn.size() == 1
+                                                    || highlight.subjects().stream()
+                                                            .anyMatch(thing -> isOf(group, thing))),
+                            withColumn.stream().filter(GroupView::isShared))
                     .limit(1)
                     .toList();
         }

@@ -51,6 +51,9 @@ public final class GridWires implements Routes {
     /// At rest a wire is thin and grey.
     private static final double QUIET_WIDTH = 1.25;
 
+    private static final double HEAD = 4;
+    private static final double HEAD_WIDTH = 1.75;
+
     private static final Paint BUS = Paint.mix(Colour.FAINT, 0.6, Colour.STAGE);
 
     /// A producer with a card.
@@ -84,7 +87,7 @@ public final class GridWires implements Routes {
 
     /// @param above gets the marks on the wires
     public void draw(DrawingBuilder drawing, DrawingBuilder above, Placer placer) {
-        WireMarks marks = new WireMarks(model.scene(), frame, above, placer);
+        WireMarks marks = new WireMarks(model.scene(), frame, above, placer, new HashSet<>());
         for (GridFrame.TopicPlace topic : frame.topics()) {
             boolean isWritten = false;
             for (Writer writer : writers) {
@@ -253,6 +256,13 @@ public final class GridWires implements Routes {
                 continue;
             }
             drawing.add(key, path(List.of(start, turn), paint, dash));
+            placer.addLast(() ->
+                    head(
+                            drawing,
+                            placer,
+                            key,
+                            new Point(frame.allBrokers().x() - 1, turn.y()),
+                            paint));
             ReplicaView log = row.partition().log(wire.node());
             Box goal = log == null || log.logEndOffset() == 0 ? cells : last(row, wire.node(), 0);
             placer.addLast(() ->
@@ -260,6 +270,23 @@ public final class GridWires implements Routes {
                             .parts()
                             .forEach(
                                     part -> drawing.add(key.part("end"), path(part, paint, dash))));
+        }
+    }
+
+    /// An arrowhead shows that records go to the right. Without it, a wire looks like a table's
+    /// border.
+    private static void head(
+            DrawingBuilder drawing, Placer placer, ShapeKey wire, Point tip, Paint paint) {
+        if (placer.taken()
+                .hasNoText(Box.around(tip.x() - HEAD, tip.y(), tip.x(), tip.y(), HEAD - 1))) {
+            drawing.add(
+                    wire.part("head"),
+                    new Shape.Path(
+                            List.of(tip.x() - HEAD - 1, tip.x(), tip.x() - HEAD - 1),
+                            List.of(tip.y() - HEAD, tip.y(), tip.y() + HEAD),
+                            Math.max(width(paint), HEAD_WIDTH),
+                            paint.equals(BUS) ? Paint.of(Colour.FAINT) : paint,
+                            Shape.Dash.SOLID));
         }
     }
 
@@ -305,6 +332,7 @@ public final class GridWires implements Routes {
             placer.addLast(() -> {
                 ShapeKey key = ShapeKey.ofWire("", false, row.partition().id(), node);
                 drawing.add(key, path(List.of(turn, new Point(end, y)), paint, Shape.Dash.SOLID));
+                head(drawing, placer, key, new Point(frame.readers().x() - 1, y), paint);
                 // The wire of a group that reads older records than those in view comes from the
                 // edge.
                 if (offset >= window.from() && cells.y() > row.laneIn()) {

@@ -48,6 +48,11 @@ final class GroupColumns {
     /// From one place for a line on a card to the next.
     private static final double STEP = 9;
 
+    private static final double NAMES_LINE = 15;
+
+    /// The room for a "+3" after a name.
+    private static final double MORE_WIDTH = 22;
+
     private static final double WASH = 0.05;
     private static final double SPARE_WIDTH_MIN = 62;
 
@@ -246,6 +251,7 @@ final class GroupColumns {
         List<Place> ofHead =
                 Stream.concat(Stream.of(Place.leftIn(line, on)), free.stream()).toList();
         double headEnd = card.bottom();
+        List<GridRow> calm = new ArrayList<>();
         for (GridRow row : rows) {
             unread(
                     Objects.requireNonNull(assignment(group, row)),
@@ -255,15 +261,19 @@ final class GroupColumns {
             try (var _ =
                     drawing.as(
                             ShapeKey.ofGroup(group.name()).part(row.partition().id().toString()))) {
-                bar = row(group, row, inner, free, on);
+                bar = row(group, row, inner, free, on, calm);
             }
             if (bar != null && rows.size() > 1) {
                 headEnd = Math.min(headEnd, bar.y());
             }
         }
+        nameRows(calm, inner);
         if (owner != null) {
             Box rest = owner.look().drawSymbol(drawing, line);
-            double nameWidth = name(owner, first, rest, on);
+            double nameWidth =
+                    owner.names().size() > 1
+                            ? names(owner, first, rest, card, on)
+                            : name(owner, first, rest, on);
             if (hasDetails) {
                 Box title =
                         first.isLarge()
@@ -309,8 +319,16 @@ final class GroupColumns {
 
     /// The notes and the bar of one row on a card.
     ///
+    /// @param calm gets the row if it has no bar and no note
+    ///
     /// @return the bar; null for none
-    private @Nullable Box row(GridGroup group, GridRow row, Box inner, List<Place> free, Paint on) {
+    private @Nullable Box row(
+            GridGroup group,
+            GridRow row,
+            Box inner,
+            List<Place> free,
+            Paint on,
+            List<GridRow> calm) {
         Assignment own = Objects.requireNonNull(assignment(group, row));
         List<Place> inRow =
                 Stream.concat(
@@ -325,7 +343,7 @@ final class GroupColumns {
                 .forEach(note -> placer.add(note, inRow));
         Box bar = bars.add(group, row, inner, on);
         if (own.owner() != null && bar == null && own.notes().isEmpty()) {
-            nameRow(row, inner);
+            calm.add(row);
         }
         own.notes().stream()
                 .filter(note -> note.look() == Note.Look.FILLED_PILL)
@@ -343,20 +361,78 @@ final class GroupColumns {
         return drawing.width(name, style);
     }
 
-    /// A calm row of a lesson has no bar and no lag. Its name says why the card is so tall.
-    private void nameRow(GridRow row, Box inner) {
-        if (!scene.options().isLesson()
-                || !row.isLarge()
-                || !scene.options().explains(Term.PARTITION)) {
+    /// Lists the members that share a card, on as many lines as its first row has room for. The
+    /// last line counts those that are left out.
+    ///
+    /// @return the width of the first line
+    private double names(Member owner, GridRow first, Box line, Box card, Paint on) {
+        TextStyle style = first.isLarge() ? TextStyle.STRONG : TextStyle.SMALL_STRONG;
+        double width = line.width() - (first.isLarge() ? 0 : LAG_WIDTH);
+        int lines =
+                first.isLarge()
+                        ? Math.clamp(
+                                (long)
+                                                ((Math.min(card.bottom(), first.bottom())
+                                                                - line.y())
+                                                        / NAMES_LINE)
+                                        - 2,
+                                1,
+                                owner.names().size())
+                        : 1;
+        List<String> rest =
+                owner.names().stream()
+                        .map(each ->
+                                drawing.fitName(
+                                        each,
+                                        owner.names(),
+                                        width - (owner.names().size() > lines ? MORE_WIDTH : 0),
+                                        style))
+                        .toList();
+        for (int i = 0; i < lines && !rest.isEmpty(); i++) {
+            int count = rest.size();
+            while (count > 1 && drawing.width(listed(rest, count, i == lines - 1), style) > width) {
+                count--;
+            }
+            write(
+                    new Box(line.x(), line.y() + i * NAMES_LINE, width, line.height()),
+                    listed(rest, count, i == lines - 1),
+                    style,
+                    Colour.TEXT,
+                    on);
+            rest = rest.subList(count, rest.size());
+        }
+        return width;
+    }
+
+    private static String listed(List<String> names, int count, boolean countsRest) {
+        return String.join(", ", names.subList(0, count))
+                + (countsRest && count < names.size() ? " +" + (names.size() - count) : "");
+    }
+
+    /// A calm row of a lesson has no bar and no lag. Its name says why the card is so tall. The
+    /// card names all these rows or none: a list without its first row would be wrong.
+    private void nameRows(List<GridRow> rows, Box inner) {
+        if (!scene.options().isLesson() || !scene.options().explains(Term.PARTITION)) {
             return;
         }
-        TopicPartition id = row.partition().id();
-        String name = id.toString();
-        Box line = row.lastLine(inner);
         placer.addLast(() -> {
-            if (drawing.width(name, TextStyle.STRONG) <= line.width()
-                    && placer.taken().in(line).isEmpty()) {
-                write(line, name, TextStyle.STRONG, Colour.hueText(scene.hue(id)), CARD);
+            if (rows.stream()
+                    .allMatch(row ->
+                            row.isLarge()
+                                    && drawing.width(
+                                                    row.partition().id().toString(),
+                                                    TextStyle.STRONG)
+                                            <= inner.width()
+                                    && placer.taken().in(row.lastLine(inner)).isEmpty())) {
+                for (GridRow row : rows) {
+                    TopicPartition id = row.partition().id();
+                    write(
+                            row.lastLine(inner),
+                            id.toString(),
+                            TextStyle.STRONG,
+                            Colour.hueText(scene.hue(id)),
+                            CARD);
+                }
             }
         });
     }

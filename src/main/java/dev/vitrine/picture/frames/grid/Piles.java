@@ -53,7 +53,7 @@ record Piles(Grid grid) {
                 records += own;
                 Subject producer = new Subject.OfClient(client.name());
                 // A text about the producer then means its card, where the records can be read.
-                if (!isSlim(room(row)) || !scene.refersTo(Sign.KEPT, producer)) {
+                if (isReadable(row) || !scene.refersTo(Sign.KEPT, producer)) {
                     about.add(producer);
                 }
             }
@@ -81,6 +81,10 @@ record Piles(Grid grid) {
     private static double pitch(Box room) {
         int perLine = Math.ceilDiv(RECORDS_MAX, lines(room));
         return Math.clamp(Math.floor(room.width() / perLine), 2, PITCH_MAX);
+    }
+
+    private boolean isReadable(GridRow row) {
+        return !isSlim(room(row)) && room(row).height() >= LINE;
     }
 
     /// Whether each record is only a thin line.

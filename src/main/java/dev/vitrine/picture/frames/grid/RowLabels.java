@@ -18,6 +18,7 @@ import dev.vitrine.picture.shapes.Paint;
 import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.picture.shapes.TextStyle;
 import dev.vitrine.picture.signs.Note;
+import dev.vitrine.picture.signs.Owners;
 import dev.vitrine.picture.signs.Place;
 import dev.vitrine.picture.signs.rules.RoleRule;
 
@@ -47,10 +48,29 @@ record RowLabels(Grid grid) {
                 if (row.isFolded()) {
                     folded(row);
                 } else {
+                    extent(row);
                     name(row);
                 }
             }
         }
+    }
+
+    private void extent(GridRow row) {
+        TopicPartition id = row.partition().id();
+        Box labels = grid.frame().labels();
+        grid.above()
+                .add(
+                        new DrawnElement(
+                                        "extent-" + id,
+                                        DrawnElement.Role.SIGN,
+                                        "",
+                                        "",
+                                        "",
+                                        new Box(labels.x(), row.top(), 0, row.height()))
+                                .with(
+                                        new Owners.Row(
+                                                new Subject.OfPartition(
+                                                        id.topic(), id.partition()))));
     }
 
     private void heading(GridFrame.TopicPlace place) {
@@ -141,11 +161,12 @@ record RowLabels(Grid grid) {
                                                 Place.rightIn(row.words(it), Paint.of(Colour.CARD)))
                                         .toList());
             } else if (row.isLarge()) {
-                Box above = new Box(line.x(), y - LINE * 3 / 2, line.width(), LINE);
+                // Above the name, a note would seem to belong to the row before.
+                Box beside = new Box(line.x(), y - LINE / 2, box.x() - APART - line.x(), LINE);
                 grid.placer()
                         .add(
                                 note,
-                                Stream.of(line, above)
+                                Stream.of(line, beside)
                                         .filter(it -> it.bottom() <= row.bottom() + LINE / 4)
                                         .map(it -> Place.rightIn(it, ON))
                                         .toList());

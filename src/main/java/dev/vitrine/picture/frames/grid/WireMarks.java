@@ -21,11 +21,19 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// Draws what stops the traffic on a client's wire: a bar for a cut, and an error that has come
 /// back.
-record WireMarks(StageScene scene, GridFrame frame, DrawingBuilder drawing, Placer placer) {
+///
+/// @param written the errors that have their word. Further rows have only the arrowhead
+record WireMarks(
+        StageScene scene,
+        GridFrame frame,
+        DrawingBuilder drawing,
+        Placer placer,
+        Set<String> written) {
     /// The height of a bar.
     static final double BAR = 16;
 
@@ -78,7 +86,8 @@ record WireMarks(StageScene scene, GridFrame frame, DrawingBuilder drawing, Plac
                         DrawingBuilder.PILL_HEIGHT);
         if (row.isLarge()
                 && pill.right() <= frame.allBrokers().x()
-                && placer.taken().hasNoText(pill)) {
+                && placer.taken().hasNoText(pill)
+                && written.add(row.partition().id().topic() + " " + text)) {
             drawing.pill(pill.centreX(), y, text, error.textColour(), true);
         }
     }

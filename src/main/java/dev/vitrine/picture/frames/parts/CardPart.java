@@ -213,8 +213,9 @@ public interface CardPart {
                         group.isShared()
                                 ? say("nothing fetched yet")
                                 : LagText.missing(group.lags());
+                // The badge of a card below reaches into the lower part of the line.
                 if (drawing.width(why, TextStyle.SMALL) <= room) {
-                    drawing.label(x, y, why, TextStyle.SMALL, Colour.MUTED, ground);
+                    drawing.label(x, y - 2, why, TextStyle.SMALL, Colour.MUTED, ground);
                 }
                 return;
             }

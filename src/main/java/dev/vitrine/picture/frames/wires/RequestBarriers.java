@@ -244,7 +244,7 @@ public record RequestBarriers(
                             Math.max(first.y1(), first.y2()) + WORDS_MIN);
             words =
                     new Callout(drawing, taken, area)
-                            .drawIfFree(all, barrier.text, colour)
+                            .drawIfFree(all, barrier.text, colour, _ -> true)
                             .orElse(null);
         }
         whole = words == null ? whole : whole.union(words);

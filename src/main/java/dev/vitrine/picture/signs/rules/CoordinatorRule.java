@@ -8,10 +8,13 @@ import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.scene.ClientColours;
 import dev.vitrine.picture.scene.StageScene;
+import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.signs.Note;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /// Marks the broker that coordinates a group.
 final class CoordinatorRule implements SignRule {
@@ -27,30 +30,46 @@ final class CoordinatorRule implements SignRule {
                                 scene.refersTo(new Subject.OfGroup(group.name()))
                                         || !group.members().isEmpty())
                         .toList();
-        for (GroupView group : all) {
-            if (group.coordinator() == broker.id()) {
-                SignMeaning meaning =
-                        SignMeaning.of(
-                                Sign.GROUP_COORDINATOR,
-                                ClientColours.colour(group),
-                                new Subject.OfNode(broker.id()),
-                                new Subject.OfGroup(group.name()));
-                String name = scene.nameOf(group.name());
-                String whole = say("coordinator of %s", name);
-                notes.addAnyway(
-                        Note.of(
-                                        "coordinator-" + group.name(),
-                                        Note.Look.PILL,
-                                        meaning,
-                                        all.size() == 1
-                                                ? new String[] {say("coordinator")}
-                                                : new String[] {whole, name})
-                                .withTip(
-                                        say(
-                                                "Broker %s coordinates the group %s. Its members"
-                                                        + " join and commit there.",
-                                                broker.id(), name)));
-            }
+        List<GroupView> its =
+                all.stream().filter(group -> group.coordinator() == broker.id()).toList();
+        if (its.isEmpty()) {
+            return;
         }
+        List<Subject> about = new ArrayList<>(List.of(new Subject.OfNode(broker.id())));
+        its.forEach(group -> about.add(new Subject.OfGroup(group.name())));
+        List<String> names = its.stream().map(group -> scene.nameOf(group.name())).toList();
+        String listed = String.join(", ", names);
+        // One note for all its groups, because a line has room for only one.
+        String[] forms =
+                all.size() == 1
+                        ? new String[] {say("coordinator")}
+                        : its.size() == 1
+                                ? new String[] {
+                                    say("coordinator of %s", listed), listed, say("coordinator")
+                                }
+                                : new String[] {
+                                    say("coordinator of %s", listed),
+                                    listed,
+                                    say("coordinator (%s)", its.size())
+                                };
+        notes.addAnyway(
+                Note.of(
+                                "coordinator-" + its.getFirst().name(),
+                                Note.Look.PILL,
+                                SignMeaning.of(
+                                        Sign.GROUP_COORDINATOR,
+                                        its.size() == 1
+                                                ? ClientColours.colour(its.getFirst())
+                                                : Colour.TEXT,
+                                        about),
+                                forms)
+                        .withTip(
+                                names.stream()
+                                        .map(name ->
+                                                say(
+                                                        "Broker %s coordinates the group %s. Its"
+                                                                + " members join and commit there.",
+                                                        broker.id(), name))
+                                        .collect(Collectors.joining("\n"))));
     }
 }

@@ -1,5 +1,6 @@
 package dev.vitrine.picture.signs.rules;
 
+import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.picture.logs.Cell;
 import dev.vitrine.picture.scene.CellRun;
@@ -46,6 +47,16 @@ final class Notes {
 
     /// For a rule that has a reason of its own to show a sign, such as news.
     void addAnyway(Note note) {
+        for (int i = 0; i < all.size(); i++) {
+            Note other = all.get(i);
+            if (note.meaning().sign() == Sign.ANSWER
+                    && other.meaning().sign() == Sign.ANSWER
+                    && other.forms().equals(note.forms())) {
+                // Equal answers of several leaders are one note.
+                all.set(i, scene.marked(other.alsoAbout(note.meaning().about())));
+                return;
+            }
+        }
         all.add(scene.marked(note));
     }
 

@@ -5,23 +5,68 @@ import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
+import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.model.projection.snapshot.Snapshot.Range;
 import dev.vitrine.model.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.scene.Replication;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.picture.shapes.SignMeaning;
+import dev.vitrine.picture.signs.Note;
 import dev.vitrine.picture.signs.Note.Look;
+
+import java.util.List;
+import java.util.stream.Stream;
 
 /// How far the followers have copied, and what that means for the records.
 final class ReplicationRule implements SignRule {
+    /// From so many stopped replicas on, their broker has one mark for all.
+    private static final int STOPPED_MANY = 3;
+
+    /// The replicas of a broker that copy nothing, if they are many and no text names one of them.
+    private static List<Subject> stoppedTogether(StageScene scene, int node) {
+        if (scene.snapshot().diagnostics().obstacles().linkFaults().isEmpty()) {
+            return List.of();
+        }
+        List<Subject> all =
+                scene.rowsOn(node).stream()
+                        .map(each -> new Replication(scene, each))
+                        .filter(each -> each.isStopped(node))
+                        .<Subject>map(each -> each.replica(node))
+                        .toList();
+        return all.size() < STOPPED_MANY || scene.refersToOneLog(Sign.BARRIER) ? List.of() : all;
+    }
+
+    @Override
+    public void ofBroker(NodeView broker, Notes notes) {
+        List<Subject> stopped = stoppedTogether(notes.scene(), broker.id());
+        if (!stopped.isEmpty() && notes.explains(Term.FOLLOWER)) {
+            notes.add(
+                    Note.of(
+                            "copying-stopped-" + broker.id(),
+                            Look.FILLED_PILL,
+                            SignMeaning.of(
+                                    Sign.BARRIER,
+                                    Colour.WARNING_TEXT,
+                                    Stream.concat(
+                                                    Stream.of(new Subject.OfNode(broker.id())),
+                                                    stopped.stream())
+                                            .toList()),
+                            say("copying stopped"),
+                            say("no copying")));
+        }
+    }
+
     @Override
     public void ofReplica(ShownReplica replica, Notes notes) {
         ReplicaView log = replica.log();
         Replication replication = replica.replication();
         PartitionView partition = replica.partition();
-        if (replication.isStopped(replica.node()) && notes.explains(Term.FOLLOWER)) {
+        if (replication.isStopped(replica.node())
+                && notes.explains(Term.FOLLOWER)
+                && stoppedTogether(notes.scene(), replica.node()).isEmpty()) {
             notes.add(
                     replica.note(
                             Sign.BARRIER,

@@ -1,11 +1,18 @@
-package dev.vitrine.ui.still;
+package dev.vitrine.picture.signs;
 
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.ViewDirective.Target;
+import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.DrawnElement.Role;
 import dev.vitrine.picture.shapes.LayoutFaults;
+import dev.vitrine.picture.shapes.Paint;
 import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.SignMeaning;
 
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +24,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Measures how calm a picture of the stage is. Each fault is a clause for the author of a lesson.
 public final class StageMeasure {
@@ -29,9 +38,14 @@ public final class StageMeasure {
     private static final double GRAZE = 2.5;
 
     /// A smaller change of place is not seen.
-    static final double STEP_MIN = 3;
+    public static final double STEP_MIN = 3;
 
     private static final int WIRE_POINTS = 60;
+    private static final int REPEATS_MAX = 2;
+    private static final Set<Role> CARDS =
+            Set.of(Role.BROKER, Role.CLIENT, Role.MEMBER, Role.GROUP);
+    private static final String AT_ONE_THING = "at one thing";
+    private static final Pattern PLACE = Pattern.compile(" \\(-?\\d+, -?\\d+, \\d+×\\d+\\)");
 
     private final Drawing drawing;
     private final List<Shape> shapes;
@@ -66,7 +80,23 @@ public final class StageMeasure {
         return labels.size();
     }
 
-    /// What overlaps, touches, is crossed by a wire or is cut off.
+    /// The faults for the author of a lesson: without places in pixels, and each with what to
+    /// change.
+    public List<String> warnings() {
+        return faults().stream()
+                .map(each -> PLACE.matcher(each).replaceAll(""))
+                .distinct()
+                .map(each ->
+                        each
+                                + ". "
+                                + (each.endsWith(AT_ONE_THING)
+                                        ? "Refer to the broker, and not to one of its partitions."
+                                        : "Refer to fewer signs in this step, or use fewer"
+                                                + " partitions or groups."))
+                .toList();
+    }
+
+    /// What overlaps, touches, is crossed by a wire, is cut off, or stands at the wrong thing.
     public List<String> faults() {
         List<String> faults = new ArrayList<>();
         for (LayoutFaults.Fault fault :
@@ -92,7 +122,121 @@ public final class StageMeasure {
                                         label.text()));
             }
         }
+        faults.addAll(misplaced());
+        faults.addAll(overlappingPills());
+        faults.addAll(repeated());
         return faults;
+    }
+
+    private Stream<DrawnElement> signs() {
+        return drawing.elements().stream()
+                .filter(each ->
+                        each.role() != Role.RECORD
+                                && each.value() instanceof SignMeaning meaning
+                                && !meaning.isThing()
+                                && labels.stream()
+                                        .anyMatch(label ->
+                                                label.text().equals(each.text())
+                                                        && each.bounds().overlaps(label.box())));
+    }
+
+    private List<String> misplaced() {
+        Owners owners = new Owners(drawing.elements());
+        List<String> faults = new ArrayList<>();
+        signs().forEach(sign -> {
+            if (sign.value() instanceof SignMeaning meaning) {
+                if (owners.lacksItsThing(meaning)) {
+                    faults.add("'%s' is shown without its client".formatted(sign.text()));
+                }
+                owners.mistakenFor(meaning, sign.bounds())
+                        .filter(_ -> !hasLine(sign, meaning) && !isOnAWire(sign, meaning))
+                        .ifPresent(other ->
+                                faults.add(
+                                        "'%s' seems to belong to %s"
+                                                .formatted(sign.text(), Target.nameOf(other))));
+            }
+        });
+        return faults;
+    }
+
+    /// Whether an arrow or the line of a callout joins a sign to its thing.
+    private boolean hasLine(DrawnElement sign, SignMeaning meaning) {
+        Box pill = sign.bounds();
+        return (meaning.sign() == Sign.PIN && meaning.about().size() > 1)
+                || shapes.stream()
+                        .anyMatch(each ->
+                                each instanceof Shape.Line line
+                                        && line.x1() == line.x2()
+                                        && pill.x() < line.x1()
+                                        && line.x1() < pill.right()
+                                        && line.paint().equals(Paint.of(meaning.colour()))
+                                        && (Math.abs(line.y1() - pill.bottom()) <= 1
+                                                || Math.abs(line.y2() - pill.y()) <= 1));
+    }
+
+    /// A barrier or an answer in the gap between clients and brokers belongs to its wire.
+    private boolean isOnAWire(DrawnElement sign, SignMeaning meaning) {
+        Box near = sign.bounds().inset(-DrawingBuilder.PILL_HEIGHT);
+        return (meaning.sign() == Sign.BARRIER || meaning.sign() == Sign.ANSWER)
+                && drawing.elements().stream()
+                        .filter(each -> CARDS.contains(each.role()))
+                        .noneMatch(each -> each.bounds().contains(near.centreX(), near.centreY()))
+                && shapes.stream()
+                        .anyMatch(each -> !(each instanceof Shape.Plate) && crosses(each, near));
+    }
+
+    /// A pill is a small plate with one label.
+    private List<String> overlappingPills() {
+        List<Shape.Label> texts = new ArrayList<>();
+        List<Box> plates = new ArrayList<>();
+        for (int i = 1; i < shapes.size(); i++) {
+            if (shapes.get(i) instanceof Shape.Label label
+                    && shapes.get(i - 1) instanceof Shape.Plate plate
+                    && plate.box().height() <= DrawingBuilder.PILL_HEIGHT
+                    && plate.box().overlaps(label.box())
+                    && labels.contains(label)) {
+                texts.add(label);
+                plates.add(plate.box());
+            }
+        }
+        List<String> faults = new ArrayList<>();
+        for (int i = 0; i < plates.size(); i++) {
+            for (int j = 0; j < i; j++) {
+                if (plates.get(i).inset(1).overlaps(plates.get(j))) {
+                    faults.add(
+                            "labels overlap: '%s' and '%s'"
+                                    .formatted(texts.get(j).text(), texts.get(i).text()));
+                }
+            }
+        }
+        return faults;
+    }
+
+    /// A fault of one broker or one client is one mark.
+    private List<String> repeated() {
+        Map<List<Object>, Integer> counts = new LinkedHashMap<>();
+        signs().forEach(sign -> {
+            if (sign.value() instanceof SignMeaning meaning
+                    && (meaning.sign() == Sign.BARRIER || meaning.sign() == Sign.ANSWER)
+                    && meaning.colour() != Colour.GOOD_TEXT
+                    && !meaning.about().isEmpty()) {
+                Subject first = meaning.about().getFirst();
+                counts.merge(
+                        List.of(
+                                sign.text(),
+                                first instanceof Subject.OfReplica replica
+                                        ? new Subject.OfNode(replica.node())
+                                        : first),
+                        1,
+                        Integer::sum);
+            }
+        });
+        return counts.entrySet().stream()
+                .filter(each -> each.getValue() > REPEATS_MAX)
+                .map(each ->
+                        "'%s' stands %d times %s"
+                                .formatted(each.getKey().getFirst(), each.getValue(), AT_ONE_THING))
+                .toList();
     }
 
     private static boolean touches(Shape.Label left, Shape.Label right) {

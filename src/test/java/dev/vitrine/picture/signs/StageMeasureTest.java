@@ -1,4 +1,4 @@
-package dev.vitrine.ui.still;
+package dev.vitrine.picture.signs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,0 +1,136 @@
+package dev.vitrine.picture.signs;
+
+import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.DrawnElement.Role;
+import dev.vitrine.picture.shapes.SignMeaning;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The places of the things that signs belong to. A sign stands nearer to its thing than to any
+/// other of that kind, and is hidden with its thing. The [Placer] keeps to that, and the check of a
+/// picture tests it.
+public final class Owners {
+    /// Places are rounded.
+    private static final double TOLERANCE = 1.5;
+
+    /// The boxes of brokers, clients, groups and partitions. A partition has its whole row.
+    private final Map<Subject, List<Box>> things = new LinkedHashMap<>();
+
+    /// Whether partitions are rows that reach into the frames of the groups.
+    private final boolean hasRows;
+
+    /// The value of an invisible element that has the whole height of a row in the grid.
+    public record Row(Subject.OfPartition partition) implements DrawnElement.Value {}
+
+    public Owners(List<DrawnElement> elements) {
+        hasRows = elements.stream().anyMatch(each -> each.value() instanceof Row);
+        for (DrawnElement each : elements) {
+            if (each.value() instanceof Row(var partition)) {
+                add(partition, acrossStage(each.bounds()));
+            } else if (each.role() == Role.REPLICA
+                    && each.subject() instanceof Subject.OfReplica replica) {
+                add(partitionOf(replica), acrossStage(each.bounds()));
+            } else {
+                ownersOf(each).forEach(thing -> add(thing, each.bounds()));
+            }
+        }
+    }
+
+    private void add(Subject thing, Box box) {
+        things.computeIfAbsent(thing, _ -> new ArrayList<>()).add(box);
+    }
+
+    private static Box acrossStage(Box box) {
+        return new Box(-Float.MAX_VALUE, box.y(), 2.0 * Float.MAX_VALUE, box.height());
+    }
+
+    private static Subject partitionOf(Subject.OfReplica replica) {
+        return new Subject.OfPartition(replica.topic(), replica.partition());
+    }
+
+    /// The things for which an element is the card or the frame.
+    private static Stream<Subject> ownersOf(DrawnElement card) {
+        Stream<Subject> about =
+                card.value() instanceof SignMeaning meaning && meaning.isThing()
+                        ? meaning.about().stream()
+                        : Stream.ofNullable(card.subject());
+        return switch (card.role()) {
+            case BROKER -> about.filter(Subject.OfNode.class::isInstance);
+            case GROUP -> about.filter(Subject.OfGroup.class::isInstance);
+            case CLIENT, MEMBER -> about.filter(Subject.OfClient.class::isInstance);
+            case SIGN ->
+                    card.value() instanceof SignMeaning meaning && meaning.isThing()
+                            ? about.filter(Subject.OfClient.class::isInstance)
+                            : Stream.empty();
+            default -> Stream.empty();
+        };
+    }
+
+    /// The things at one of which a sign must stand. A sign at records, and one of a group in a
+    /// row, belongs to that row.
+    private List<Subject> ownersOf(SignMeaning sign) {
+        List<Subject> all =
+                sign.about().stream()
+                        .map(each ->
+                                each instanceof Subject.OfReplica replica
+                                        ? partitionOf(replica)
+                                        : each)
+                        .toList();
+        if (all.isEmpty()) {
+            return all;
+        }
+        List<Subject> rows = all.stream().filter(Subject.OfPartition.class::isInstance).toList();
+        Subject first = all.getFirst();
+        return !rows.isEmpty()
+                        && (sign.offsets() != null || (hasRows && first instanceof Subject.OfGroup))
+                ? rows
+                : all.stream().filter(each -> each.getClass() == first.getClass()).toList();
+    }
+
+    /// Another thing to which a sign at a place would seem to belong.
+    public Optional<Subject> mistakenFor(SignMeaning sign, Box place) {
+        List<Subject> own = ownersOf(sign).stream().filter(things::containsKey).toList();
+        if (own.isEmpty()) {
+            return Optional.empty();
+        }
+        double nearest =
+                own.stream().mapToDouble(each -> distance(each, place)).min().orElseThrow();
+        return things.keySet().stream()
+                .filter(each ->
+                        each.getClass() == own.getFirst().getClass()
+                                && distance(each, place) + TOLERANCE < nearest)
+                .min(Comparator.comparingDouble(each -> distance(each, place)));
+    }
+
+    /// Whether a sign is about a client that has no card.
+    public boolean lacksItsThing(SignMeaning sign) {
+        List<Subject> own = ownersOf(sign);
+        return !own.isEmpty()
+                && own.getFirst() instanceof Subject.OfClient
+                && own.stream().noneMatch(things::containsKey);
+    }
+
+    public boolean fits(SignMeaning sign, Box place) {
+        return !lacksItsThing(sign) && mistakenFor(sign, place).isEmpty();
+    }
+
+    private double distance(Subject thing, Box place) {
+        double x = place.centreX();
+        double y = place.centreY();
+        return things.getOrDefault(thing, List.of()).stream()
+                .mapToDouble(box ->
+                        Math.hypot(
+                                Math.max(0, Math.max(box.x() - x, x - box.right())),
+                                Math.max(0, Math.max(box.y() - y, y - box.bottom()))))
+                .min()
+                .orElse(Double.MAX_VALUE);
+    }
+}
