@@ -245,7 +245,7 @@ public final class StageLayout implements DrawingSource {
         phase = next;
         flow.setSlowMotion(ShownPhase.slowdown(next));
         motion.setSlowdown(ShownPhase.slowdown(next));
-        if (next == null || before == null
+        if ((next == null || before == null)
                 ? !Objects.equals(next, before)
                 : !next.isLaidOutAs(before)) {
             last.forget();

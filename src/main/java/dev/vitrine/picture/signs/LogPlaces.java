@@ -130,9 +130,18 @@ public record LogPlaces(
             track.drawing()
                     .add(
                             new Shape.Plate(
-                                    cells.inset(-2), 7, null, colour, FRAME, Shape.Dash.SOLID));
-            // A line of the ground keeps the frame apart from dark cells.
-            track.drawing().add(new Shape.Plate(cells, 5, null, track.on(), 1.5, Shape.Dash.SOLID));
+                                    cells.inset(-FRAME - 0.5),
+                                    8,
+                                    null,
+                                    colour,
+                                    FRAME,
+                                    Shape.Dash.SOLID));
+            // A line of the ground keeps the frame apart from dark cells. It spares their edges,
+            // because a dashed edge has a meaning.
+            track.drawing()
+                    .add(
+                            new Shape.Plate(
+                                    cells.inset(-1.25), 6, null, track.on(), 1, Shape.Dash.SOLID));
             if (note.forms().getFirst().isEmpty()) {
                 return;
             }

@@ -37,6 +37,9 @@ public final class Placer {
 
     private static final double IN_LINE_MIN = 20;
 
+    /// The height of a pill that has a text just above or below it.
+    private static final double LOW_PILL = 15;
+
     /// How far a badge reaches into the margin at its left.
     private static final double BADGE_REACH = 4;
 
@@ -361,7 +364,13 @@ public final class Placer {
         if (look.isPill()) {
             Paint card = Paint.of(Colour.CARD);
             Paint fill = look == Look.PILL ? card : colour;
-            drawing.add(new Shape.Plate(box, box.height() / 2, fill, colour, 1, Shape.Dash.SOLID));
+            // Pills in neighbouring lines would touch.
+            Box plate =
+                    taken.hasNoText(box.inset(-TakenPlaces.APART - 1))
+                            ? box
+                            : new Box(box.x(), box.centreY() - LOW_PILL / 2, box.width(), LOW_PILL);
+            drawing.add(
+                    new Shape.Plate(plate, plate.height() / 2, fill, colour, 1, Shape.Dash.SOLID));
             drawing.labelCentred(
                     box.centreX(),
                     box.centreY(),

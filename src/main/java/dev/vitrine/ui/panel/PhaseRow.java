@@ -110,12 +110,12 @@ public final class PhaseRow extends HBox {
     private State stateOf(Episode episode, boolean isBrief) {
         int current = player.phase().map(ShownPhase::index).orElse(-1);
         Episode.Step awaited = episode.awaited();
-        boolean isStuck = current < 0 && awaited != null && episode.isStuck(player.shown().nowMs());
+        boolean isStuck = current < 0 && episode.isStuck(player.shown().nowMs());
         return new State(
                 episode.id(),
                 episode.phases().stream().map(each -> say(PhaseText.label(each))).toList(),
                 current,
-                isStuck ? say("Waiting: %s", PhaseText.label(awaited)) : "",
+                isStuck && awaited != null ? say("Waiting: %s", PhaseText.label(awaited)) : "",
                 player.isSlow(),
                 player.isPaused(),
                 isBrief);

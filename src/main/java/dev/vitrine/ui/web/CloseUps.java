@@ -180,7 +180,10 @@ final class CloseUps {
             }
         }
         for (String each : new StageMeasure(narrow).warnings()) {
-            all.add("%s on a phone, %s".formatted(where, each.replaceFirst("\\.$", "")));
+            // A close-up shows an element that is cut off, if the text refers to it.
+            if (!each.startsWith(LayoutFaults.Kind.ELEMENT_IS_CUT_OFF.words())) {
+                all.add("%s on a phone, %s".formatted(where, each.replaceFirst("\\.$", "")));
+            }
         }
         return all;
     }

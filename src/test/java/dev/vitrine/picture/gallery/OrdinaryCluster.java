@@ -109,7 +109,7 @@ final class OrdinaryCluster {
                     all.stream()
                             .filter(id ->
                                     readsAll
-                                            || (kind.equals("share") && count > all.size()
+                                            || ((kind.equals("share") && count > all.size())
                                                     ? member % all.size() == id.partition()
                                                     : id.partition() % count == member))
                             .toList();

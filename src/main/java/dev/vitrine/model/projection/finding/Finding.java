@@ -17,7 +17,6 @@ import java.util.stream.Stream;
 /// @param subjects what it is about, the main one first
 /// @param evidence what was seen; its values are the names and numbers
 /// @param sinceMs when it began to hold; 0 if that is not known
-
 /// @param trouble what it says, if it says one
 public record Finding(
         Kind kind,

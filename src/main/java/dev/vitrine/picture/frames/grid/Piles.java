@@ -58,6 +58,7 @@ record Piles(Grid grid) {
                 }
             }
         }
+        boolean isOnCard = about.size() == 1 && !scene.refersToOneLog(Sign.KEPT);
         if (records > 0
                 && (!scene.episode().leavesOut(id)
                         || row.isFolded()
@@ -68,7 +69,9 @@ record Piles(Grid grid) {
                     scene.note(
                             "pile-" + id,
                             Note.Look.STRONG,
-                            SignMeaning.of(Sign.KEPT, Colour.TEXT, about),
+                            isOnCard
+                                    ? SignMeaning.ofWords(Colour.TEXT, about.getFirst())
+                                    : SignMeaning.of(Sign.KEPT, Colour.TEXT, about),
                             say("%s pending", grouped(records)),
                             grouped(records)));
         }

@@ -272,6 +272,7 @@ final class ReplicaCells {
                     log,
                     node,
                     seemsEmpty ? List.of(middleOf(cells)) : around.all(false),
+                    cells.x(),
                     seemsEmpty);
         }
         if (leads && frame.isCompact()) {
@@ -434,6 +435,7 @@ final class ReplicaCells {
             ReplicaView log,
             NodeView node,
             List<Box> lines,
+            double x,
             boolean seemsEmpty) {
         long behind = partition.logEnd() - log.logEndOffset();
         // A running follower has a note for that.
@@ -452,7 +454,7 @@ final class ReplicaCells {
                             SignMeaning.ofWords(Colour.DEAD_TEXT, replica),
                             whole,
                             seemsEmpty ? say("%s behind", grouped(behind)) : whole),
-                    lines.stream().map(line -> Place.leftIn(line, on)).toList());
+                    lines.stream().map(line -> new Place(line, x, on)).toList());
         }
     }
 

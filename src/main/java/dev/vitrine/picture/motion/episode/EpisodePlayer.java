@@ -245,7 +245,7 @@ public final class EpisodePlayer {
     private void approach(long passedMs) {
         Snapshot newest = picture.newest().snapshot();
         Cue next = Cue.next(null, picture.newest(), passed, this::isPlayed).orElse(null);
-        long goalMs = next == null ? picture.newest().nowMs() : next.atMs();
+        double goalMs = (double) (next == null ? picture.newest().nowMs() : next.atMs());
         boolean stands = newest.traffic().paused();
         double gapMs = goalMs - picture.atMs();
         boolean jumps =
@@ -329,7 +329,7 @@ public final class EpisodePlayer {
         inPhaseMs += passedMs;
         inEpisodeMs += passedMs;
         if (inPhaseMs < times.leadMs()) {
-            picture.show(current.atMs(), passed, passed);
+            picture.show((double) current.atMs(), passed, passed);
             return;
         }
         Episode.Mark result =
@@ -343,9 +343,9 @@ public final class EpisodePlayer {
                                 this::isPlayed)
                         .orElse(null);
         boolean isOwn = next != null && next.episode().id() == current.episode().id();
-        long goalMs = next == null ? picture.newest().nowMs() : next.atMs();
+        double goalMs = (double) (next == null ? picture.newest().nowMs() : next.atMs());
         long eventsMax = next == null ? Long.MAX_VALUE : Math.max(passed, next.events() - 1);
-        double ms = Math.max(picture.atMs(), result.atMs());
+        double ms = Math.max(picture.atMs(), (double) result.atMs());
         long leftMs = times.stayMs() - inPhaseMs;
         if (inPhaseMs == 0 && next == null && goalMs - ms < UNNOTICED_MS) {
             // The newest state needs no read, so a click is answered at once.
@@ -353,7 +353,7 @@ public final class EpisodePlayer {
         }
         ms =
                 Math.min(
-                        Math.max(goalMs, result.atMs()),
+                        Math.max(goalMs, (double) result.atMs()),
                         ms + passedMs * speed(current, isOwn, goalMs - ms, leftMs));
         picture.show(ms, passed, eventsMax);
         if (leftMs > 0 || passedMs == 0) {

@@ -337,13 +337,13 @@ public final class RecordFlow {
                         .set(lag.committed(), Math.max(readAtMs, storedAtMs));
             }
             if (showsGroupRequests && atMs != Long.MIN_VALUE) {
-                takeRequests(group, atMs, readAtMs);
+                takeRequests(group, readAtMs);
             }
         }
     }
 
     /// One dot stands for all commits of a group since the last snapshot.
-    private void takeRequests(GroupView group, long atMs, long readAtMs) {
+    private void takeRequests(GroupView group, long readAtMs) {
         GroupView before = seen == null ? null : seen.group(group.name());
         if (before == null || group.lags().isEmpty()) {
             return;
