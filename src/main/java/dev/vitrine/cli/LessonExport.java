@@ -105,6 +105,14 @@ record LessonExport(LessonLibrary library, CommandLine command) {
                                 sheet,
                                 (filmed, handout) -> {
                                     lacking.addAll(filmed.warnings());
+                                    filmed.labelFaults()
+                                            .forEach(each ->
+                                                    command.getErr()
+                                                            .println(
+                                                                    "warning: "
+                                                                            + lesson.id()
+                                                                            + ": "
+                                                                            + each));
                                     return filmed.write(handout, links);
                                 });
         // For a teacher's lesson it is only a warning: a teacher cannot change the layout.

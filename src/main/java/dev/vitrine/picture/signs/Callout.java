@@ -10,7 +10,6 @@ import dev.vitrine.picture.shapes.TakenPlaces;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /// A pill that must be shown whatever is drawn already: a word that a lesson pins to a thing, or
 /// the mark of an answer. It stands above or below its thing where it covers no text and little
@@ -73,17 +72,13 @@ public record Callout(DrawingBuilder drawing, TakenPlaces taken, Box area) {
 
     /// Draws the pill only if it covers no text.
     ///
-    /// @param isAtThing whether a place is nearer to its thing than to others. If no such place is
-    ///   free, the line to the thing says whose the pill is
+    /// @param isAllowed whether it may stand at a place
     public Optional<Box> drawIfFree(
-            Box thing, String text, Colour colour, Predicate<Box> isAtThing) {
-        double width = drawing.pillWidth(text);
-        return Stream.of(isAtThing, (Predicate<Box>) _ -> true)
-                .flatMap(isWanted ->
-                        Stream.of(place(thing, width, false, isWanted)).filter(isWanted))
+            Box thing, String text, Colour colour, Predicate<Box> isAllowed) {
+        return Optional.of(place(thing, drawing.pillWidth(text), false, isAllowed))
+                .filter(isAllowed)
                 .filter(place ->
                         area.contains(place) && taken.hasNoText(place.inset(-TakenPlaces.APART)))
-                .findFirst()
                 .map(place -> draw(thing, place, text, colour));
     }
 

@@ -31,7 +31,16 @@ public final class Owners {
     public record Row(Subject.OfPartition partition) implements DrawnElement.Value {}
 
     public Owners(List<DrawnElement> elements) {
-        hasRows = elements.stream().anyMatch(each -> each.value() instanceof Row);
+        List<Box> rows =
+                elements.stream()
+                        .filter(each -> each.value() instanceof Row)
+                        .map(each -> acrossStage(each.bounds()))
+                        .toList();
+        hasRows =
+                elements.stream()
+                        .anyMatch(each ->
+                                each.role() == Role.GROUP
+                                        && rows.stream().anyMatch(each.bounds()::overlaps));
         for (DrawnElement each : elements) {
             if (each.value() instanceof Row(var partition)) {
                 add(partition, acrossStage(each.bounds()));

@@ -213,7 +213,19 @@ public final class Placer {
         return false;
     }
 
+    /// A note about records may stand in another row, because its line ends at the records. A note
+    /// about a whole row may not.
     private void callOut(Left each, Box area) {
+        Note note = each.note;
+        boolean isAtRecords = each.cells != null || each.gap().isPresent();
+        if (!callOut(each, area, place -> isAtItsThing(note, place))
+                && !(isAtRecords && callOut(each, area, _ -> true))) {
+            drawing.add(new Dropped(note.meaning(), Dropped.Cause.NO_ROOM).element(note.id()));
+        }
+    }
+
+    /// @return whether the note got a place
+    private boolean callOut(Left each, Box area, Predicate<Box> isAllowed) {
         Note note = each.note;
         for (String text : note.forms()) {
             Optional<Box> box =
@@ -227,13 +239,13 @@ public final class Placer {
                                                     thing,
                                                     text,
                                                     note.meaning().colour(),
-                                                    place -> isAtItsThing(note, place)));
+                                                    isAllowed));
             if (box.isPresent()) {
                 drawing.add(note.element(text, box.get()));
-                return;
+                return true;
             }
         }
-        drawing.add(new Dropped(note.meaning(), Dropped.Cause.NO_ROOM).element(note.id()));
+        return false;
     }
 
     private void draw(Note note, List<Place> places, @Nullable Box cells) {

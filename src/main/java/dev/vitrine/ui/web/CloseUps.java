@@ -157,7 +157,7 @@ final class CloseUps {
     ///
     /// @param step empty for a page of code
     List<String> warnings(String step) {
-        String where = step.isEmpty() ? "beside the code" : "in step " + step;
+        String where = where(step);
         List<String> all = new ArrayList<>();
         for (Reference each : references) {
             String what = "\"%s\" (%s)".formatted(each.phrase(), each.address());
@@ -179,13 +179,24 @@ final class CloseUps {
                                                 .formatted(where, what, text)));
             }
         }
-        for (String each : new StageMeasure(narrow).warnings()) {
-            // A close-up shows an element that is cut off, if the text refers to it.
-            if (!each.startsWith(LayoutFaults.Kind.ELEMENT_IS_CUT_OFF.words())) {
-                all.add("%s on a phone, %s".formatted(where, each.replaceFirst("\\.$", "")));
-            }
-        }
         return all;
+    }
+
+    /// The labels of the narrow drawing that overlap or stand at the wrong thing. An element that
+    /// is cut off is no fault here: a close-up shows it if the text refers to it.
+    List<String> labelFaults(String step) {
+        return new StageMeasure(narrow)
+                .warnings().stream()
+                        .filter(each ->
+                                !each.startsWith(LayoutFaults.Kind.ELEMENT_IS_CUT_OFF.words()))
+                        .map(each ->
+                                "%s on a phone, %s"
+                                        .formatted(where(step), each.replaceFirst("\\.$", "")))
+                        .toList();
+    }
+
+    private static String where(String step) {
+        return step.isEmpty() ? "beside the code" : "in step " + step;
     }
 
     /// The labels on the things of a phrase that end in an ellipsis. An ellipsis alone says that a

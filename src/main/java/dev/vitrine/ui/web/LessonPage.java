@@ -61,6 +61,7 @@ public final class LessonPage {
     private final Set<String> variations = new LinkedHashSet<>();
     private final Map<PageFormat, List<Shot>> shots = new EnumMap<>(PageFormat.class);
     private final Set<String> warnings = new LinkedHashSet<>();
+    private final Set<String> labelFaults = new LinkedHashSet<>();
     private int equalFrames;
     private String desk = "";
     private String advice = "";
@@ -188,6 +189,7 @@ public final class LessonPage {
         Drawing wide = stage.apply(PageFormat.WIDE);
         CloseUps closeUps = new CloseUps(narrow, wide, model.shownReferences());
         warnings.addAll(closeUps.warnings(step));
+        labelFaults.addAll(closeUps.labelFaults(step));
         return new View(
                 picture(frames.add(wide), wide, List.of()),
                 picture(
@@ -349,6 +351,11 @@ public final class LessonPage {
     /// Where a phone cannot show what a text names.
     public List<String> warnings() {
         return List.copyOf(warnings);
+    }
+
+    /// Where labels overlap on a phone, or stand at the wrong thing.
+    public List<String> labelFaults() {
+        return List.copyOf(labelFaults);
     }
 
     PageFrames frames() {
