@@ -57,7 +57,7 @@ final class TestProgramTest {
         assertThat(run("exercise", "one-bill", "--hints", "1", "--language", "en")).isZero();
 
         assertThat(out.toString())
-                .contains("cook-every-order", "in the group billing", "Hint 1 of 4")
+                .contains("cook-every-order", "in the group “billing”", "Hint 1 of 4")
                 .doesNotContain("Hint 2");
     }
 

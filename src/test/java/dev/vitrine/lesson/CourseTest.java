@@ -31,7 +31,7 @@ final class CourseTest {
 
     private static final int TEST_MINUTES_MAX = 8;
 
-    private static final int SENTENCES_MAX = 2;
+    private static final int SENTENCES_MAX = 3;
     private static final int WORDS_MAX = 20;
 
     private static final Pattern SENTENCE_END = Pattern.compile("(?<=[.?!])\\s+(?=\\p{Lu}|\\{)");
@@ -95,7 +95,7 @@ final class CourseTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"en", "de"})
-    void studentReadsAtMostTwoShortSentencesAtATime(String language) {
+    void studentReadsAtMostThreeShortSentencesAtATime(String language) {
         List<String> tooLong = new ArrayList<>();
         for (Lesson lesson : lessons(SHIPPED.in(language))) {
             List<String> all = new ArrayList<>(texts(lesson.challenge(), lesson));

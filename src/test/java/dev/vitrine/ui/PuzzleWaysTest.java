@@ -120,7 +120,7 @@ final class PuzzleWaysTest {
 
         assertThat(student.text("#puzzle-sentence")).contains("stuck, because").contains("cut off");
         assertThat(student.text("#puzzle-text"))
-                .contains("Too few of the brokers that manage the cluster");
+                .contains("These brokers are also the controllers");
         assertThat(prevent("majority")).contains("the test plays these");
         assertThat(Fx.on(() -> student.open().has("#change-shop-acks"))).isFalse();
     }

@@ -51,8 +51,8 @@ final class AddressRule implements SignRule {
                                 : say(
                                         broker.isUp()
                                                 ? "bootstrap server: told %s the addresses"
-                                                : "bootstrap server: %s needed it only at the"
-                                                        + " start",
+                                                : "bootstrap server: %s knows other"
+                                                        + " brokers now",
                                         notes.scene().nameOf(client.name()));
                 SignMeaning meaning =
                         SignMeaning.of(
