@@ -119,8 +119,7 @@ final class PuzzleWaysTest {
                         move(Action.parse("cut 3 1"))));
 
         assertThat(student.text("#puzzle-sentence")).contains("stuck, because").contains("cut off");
-        assertThat(student.text("#puzzle-text"))
-                .contains("These brokers are also the controllers");
+        assertThat(student.text("#puzzle-text")).contains("These brokers are also the controllers");
         assertThat(prevent("majority")).contains("the test plays these");
         assertThat(Fx.on(() -> student.open().has("#change-shop-acks"))).isFalse();
     }
