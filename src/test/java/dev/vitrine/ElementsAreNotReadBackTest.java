@@ -50,6 +50,9 @@ final class ElementsAreNotReadBackTest {
                     Map.entry("GroupColumns id", "counts the cards of a member"),
                     Map.entry("LayoutFaults id", "shows it"),
                     Map.entry("StageMeasure id", "finds the same element in the picture before"),
+                    Map.entry(
+                            "StageMeasure text",
+                            "finds the label that shows it, and names it in a warning"),
                     Map.entry("ClientMoves id", "finds the same element in the picture before"),
                     Map.entry("UndrawnRecords text", "asks whether the reader sees a number"),
                     Map.entry("DrawnWords text", "shows it, without the labels that repeat it"),

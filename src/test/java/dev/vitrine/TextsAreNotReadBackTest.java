@@ -123,6 +123,7 @@ final class TextsAreNotReadBackTest {
                     Map.entry("ui.model.RightsInspector", "the wildcard of an ACL"),
                     Map.entry("picture.scene.ChapterNeeds", "the name of a setting"),
                     Map.entry("picture.sides.DifferenceStrip", "the value of a setting"),
+                    Map.entry("picture.signs.StageMeasure", "a blank at the end of a label"),
                     Map.entry("picture.shapes.ShortName", "names, to shorten them"),
                     Map.entry("picture.frames.topics.Sheet", "words, to break lines"),
                     Map.entry("picture.frames.topics.TopicKind", "the name of a topic"),

@@ -230,7 +230,7 @@ final class HandoutTest {
         assertThat(out.toString())
                 .contains(
                         "Every payment with the answer “stored” is still there.",
-                        "Look at acks.",
+                        "Look at the setting “acks”.",
                         "#picture-2")
                 .contains("<td>Producer shop: acks</td>\n<td><span>1</span>")
                 .contains("<p class=\"right\">Producer shop: acks → all</p>");
@@ -241,7 +241,9 @@ final class HandoutTest {
         assertThat(run("handout", "one-bill", "--no-answers", "--lang", "en", "-o", "-")).isZero();
         assertThat(out.toString())
                 .contains(
-                        "Write a program that reads", "vitrine test one-bill -- ", "A broker dies")
+                        "Your program reads the topic",
+                        "vitrine test one-bill -- ",
+                        "A broker dies")
                 .doesNotContain("transactional.id", "<details", "count together");
     }
 

@@ -75,9 +75,7 @@ final class PlayTest {
 
         assertThat(exit).isEqualTo(1);
         assertThat(Files.readString(report)).contains("\"passed\" : false", "Step 1.1 refers to");
-        assertThat(out.toString())
-                .doesNotContain("✗")
-                .containsPattern("Labels on the stage: \\d+ in 1.1, \\d+ in 1.2");
+        assertThat(out.toString()).doesNotContain("✗", "Labels on the stage");
         String advice =
                 " The log has no such record yet, or too many records for the room. Wait for the"
                         + " record, or name newer or fewer ones.";

@@ -24,7 +24,7 @@ final class WhyHeightTest {
                                             .getLayoutBounds()
                                             .getHeight())
                             .as(tab)
-                            .isGreaterThanOrEqualTo(330);
+                            .isGreaterThanOrEqualTo(310);
                 }
                 return true;
             });

@@ -233,7 +233,7 @@ class WindowFitsTest {
                     window.drawer().height(0);
                     return found;
                 });
-        assertThat(heights).containsExactly(423.0, 172.0, 222.0);
+        assertThat(heights).containsExactly(376.0, 172.0, 222.0);
     }
 
     @Test

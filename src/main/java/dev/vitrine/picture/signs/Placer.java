@@ -213,13 +213,20 @@ public final class Placer {
         return false;
     }
 
-    /// A note about records may stand in another row, because its line ends at the records. A note
-    /// about a whole row may not.
+    /// If no place at its thing is free, the line says whose a note is. But a note about a whole
+    /// row would seem to be about the row in which it stands.
     private void callOut(Left each, Box area) {
         Note note = each.note;
-        boolean isAtRecords = each.cells != null || each.gap().isPresent();
+        boolean isAboutRow =
+                each.cells == null
+                        && each.gap().isEmpty()
+                        && note.meaning().about().stream()
+                                .limit(1)
+                                .anyMatch(it ->
+                                        it instanceof Subject.OfPartition
+                                                || it instanceof Subject.OfReplica);
         if (!callOut(each, area, place -> isAtItsThing(note, place))
-                && !(isAtRecords && callOut(each, area, _ -> true))) {
+                && (isAboutRow || !callOut(each, area, _ -> true))) {
             drawing.add(new Dropped(note.meaning(), Dropped.Cause.NO_ROOM).element(note.id()));
         }
     }

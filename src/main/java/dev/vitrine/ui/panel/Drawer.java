@@ -54,7 +54,7 @@ public final class Drawer extends BorderPane {
 
     /// The height at which the grid of three partitions is readable. A view leaves it to the stage,
     /// unless the user chose a height.
-    private static final double STAGE_READABLE = 340;
+    private static final double STAGE_READABLE = 312;
 
     /// Where the stage would get less than this, both get the same.
     private static final double HEIGHT_MIN = 120;

@@ -59,7 +59,7 @@ final class ExerciseReaderTest {
         Lesson german = EXERCISES.in("de").read(EXERCISES.find("one-bill").orElseThrow());
 
         assertThat(Objects.requireNonNull(german.exercise()).task().getFirst())
-                .startsWith("Schreibe ein Programm");
+                .startsWith("Dein Programm liest das Topic");
         assertThat(german.chapters().getFirst().title()).isEqualTo("Nichts geht schief");
     }
 

@@ -242,7 +242,7 @@ class GridSignsTest extends GridLesson {
     void recordsThatATextPicksHaveAFrame() {
         Box cell = element("cell-orders-1@2-8").bounds();
         Predicate<Shape> isFrame =
-                shape -> shape instanceof Shape.Plate plate && plate.box().equals(cell.inset(-2));
+                shape -> shape instanceof Shape.Plate plate && plate.box().equals(cell.inset(-3));
         assertThat(draw().shapes()).noneMatch(isFrame);
 
         refer(Sign.RECORDS, new Range(8, 9), new Subject.OfPartition("orders", 1));

@@ -32,10 +32,10 @@ final class PuzzleWordsTest {
     }
 
     @Test
-    void theStageShowsNoGenerationAndNoController() {
+    void theStageShowsNoGenerationAndNoQuorum() {
         assertThat(PUZZLES)
                 .flatMap(each -> StageOptions.termsOfPuzzle(each))
                 .isNotEmpty()
-                .doesNotContain(Term.GENERATION, Term.CONTROLLER);
+                .doesNotContain(Term.GENERATION, Term.QUORUM);
     }
 }

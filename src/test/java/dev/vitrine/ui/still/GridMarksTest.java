@@ -116,13 +116,13 @@ final class GridMarksTest {
     @Test
     void aPinLiesInALowCardThatHasRoom() {
         Drawing stage = STAGES.get("lag-grows 2.1");
-        assertThat(stage.element("pin-1").bounds()).matches(card(stage, "cook5")::contains);
+        assertThat(stage.element("pin-0").bounds()).matches(card(stage, "cook5")::contains);
     }
 
     @Test
     void aPinThatIsWiderThanItsCardStandsApartFromIt() {
         Drawing stage = STAGES.get("lag-grows 2.1");
-        assertThat(stage.element("pin-0").bounds())
+        assertThat(stage.element("pin-1").bounds())
                 .matches(pin -> !pin.inset(-4).overlaps(card(stage, "app")));
     }
 
