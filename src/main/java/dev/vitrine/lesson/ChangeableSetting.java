@@ -21,6 +21,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Something that the student may change in a challenge, or that a comparison varies. Most are
@@ -169,7 +171,7 @@ public record ChangeableSetting(Owner owner, String name, String setting, List<S
 
     // ---- the plans of clients ------------------------------------------------------------------
 
-    /// The value that an action gives to this setting of a client or a topic.
+    /// The value that an action gives to this setting of a client, a topic or a partition.
     public Optional<String> setBy(Action action) {
         if (action.startedClient().equals(name)) {
             if (owner == Owner.PRODUCER && action instanceof Action.StartProducer(var plan)) {
@@ -180,7 +182,10 @@ public record ChangeableSetting(Owner owner, String name, String setting, List<S
             }
         } else if (owner == Owner.TOPIC && action.subjects().contains(new Subject.OfTopic(name))) {
             if (action instanceof Action.CreateTopic(var topic)) {
-                return Optional.of(topic.settings().getOrDefault(setting, DEFAULT));
+                return Optional.of(
+                        setting.equals(PARTITIONS)
+                                ? Integer.toString(topic.partitions())
+                                : topic.settings().getOrDefault(setting, DEFAULT));
             }
             if (action instanceof Action.Configure set && set.setting().equals(setting)) {
                 return Optional.of(Objects.requireNonNullElse(set.value(), DEFAULT));
@@ -188,8 +193,51 @@ public record ChangeableSetting(Owner owner, String name, String setting, List<S
             if (action instanceof Action.CreatePartitions more && setting.equals(PARTITIONS)) {
                 return Optional.of(Integer.toString(more.partitions()));
             }
+        } else if (owner == Owner.PARTITION) {
+            return replicasIn(action)
+                    .map(all ->
+                            all.stream().map(String::valueOf).collect(Collectors.joining(", ")));
         }
         return Optional.empty();
+    }
+
+    private Optional<List<Integer>> replicasIn(Action action) {
+        if (action instanceof Action.CreateTopic(var topic)) {
+            return IntStream.range(0, topic.replicas().size())
+                    .filter(number -> name.equals(topic.name() + "-" + number))
+                    .mapToObj(topic.replicas()::get)
+                    .findFirst();
+        }
+        return action instanceof Action.Reassign(var id, var replicas) && id.toString().equals(name)
+                ? Optional.of(replicas)
+                : Optional.empty();
+    }
+
+    /// This setting with its values in two actions; empty unless both set it, to different values.
+    Optional<ChangeableSetting> changedBy(Action first, Action later) {
+        List<String> both =
+                Stream.of(first, later).flatMap(each -> setBy(each).stream()).distinct().toList();
+        return both.size() == 2
+                ? Optional.of(new ChangeableSetting(owner, name, setting, both))
+                : Optional.empty();
+    }
+
+    /// An action with another value for this setting. An action that does not set it is unchanged.
+    public Action in(Action action, String value) {
+        if (setBy(action).isEmpty()) {
+            return action;
+        } else if (action instanceof Action.StartProducer(var plan)) {
+            return new Action.StartProducer(in(plan, value));
+        } else if (action instanceof Action.StartConsumer(var plan)) {
+            return new Action.StartConsumer(in(plan, value));
+        } else if (action instanceof Action.Configure set) {
+            return new Action.Configure(set.owner(), setting, value.equals(DEFAULT) ? null : value);
+        } else if (action instanceof Action.Reassign move) {
+            return new Action.Reassign(move.partition(), brokers(value));
+        }
+        return action instanceof Action.CreatePartitions
+                ? new Action.CreatePartitions(name, number(value), List.of())
+                : action;
     }
 
     /// The value in the plan of a producer.

@@ -2,11 +2,15 @@ package dev.vitrine.lesson;
 
 import static dev.vitrine.support.text.Texts.say;
 
+import dev.vitrine.cluster.workload.Administrator;
+import dev.vitrine.lesson.ChangeableSetting.Owner;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Follows what the moves in a puzzle do to the settings that the student may change afterwards. A
@@ -20,6 +24,13 @@ final class MovedSettings {
     private final Map<ChangeableSetting, String> moved = new LinkedHashMap<>();
 
     private final Lesson.Topology start;
+
+    /// The settings that the moves change, and that the puzzle's file does not list. The move stays
+    /// in the replay, and sets the student's choice.
+    private final List<ChangeableSetting> ofMoves = new ArrayList<>();
+
+    /// The last start of each client that runs at this point of the replay.
+    private final Map<String, Action> running = new HashMap<>();
 
     /// For each setting of a client that the moves add: the one of the puzzle's own client.
     private final Map<ChangeableSetting, ChangeableSetting> added = new LinkedHashMap<>();
@@ -55,6 +66,79 @@ final class MovedSettings {
                             setting.setBy(action).ifPresent(value -> atStart.put(setting, value)));
         }
         present.putAll(atStart);
+        start.actions().forEach(this::follow);
+        actions.stream()
+                .flatMap(this::changedBy)
+                .forEach(each -> {
+                    if (settings.stream().noneMatch(own -> own.key().equals(each.key()))) {
+                        ofMoves.removeIf(earlier -> earlier.key().equals(each.key()));
+                        ofMoves.add(each);
+                    }
+                });
+    }
+
+    /// The settings to which a move gives another value than they have at the start.
+    private Stream<ChangeableSetting> changedBy(Action move) {
+        return start.actions().stream()
+                .flatMap(first ->
+                        first.startedClient().equals(move.startedClient())
+                                        && !move.startedClient().isEmpty()
+                                ? ClientPlans.differences(first, move).stream()
+                                : ofTopic(move)
+                                        .flatMap(each -> each.changedBy(first, move))
+                                        .stream());
+    }
+
+    /// The setting of a topic or a partition that an action sets.
+    private static Optional<ChangeableSetting> ofTopic(Action action) {
+        if (action
+                instanceof
+                Action.Configure(Administrator.Owner.Topic(String topic), String setting, var _)) {
+            return Optional.of(new ChangeableSetting(Owner.TOPIC, topic, setting, List.of()));
+        }
+        if (action instanceof Action.CreatePartitions more) {
+            return Optional.of(
+                    new ChangeableSetting(
+                            Owner.TOPIC, more.topic(), ChangeableSetting.PARTITIONS, List.of()));
+        }
+        return action instanceof Action.Reassign move
+                ? Optional.of(
+                        new ChangeableSetting(
+                                Owner.PARTITION,
+                                move.partition().toString(),
+                                ChangeableSetting.REPLICAS,
+                                List.of()))
+                : Optional.empty();
+    }
+
+    private void follow(Action action) {
+        running.remove(action.endedClient());
+        if (!action.startedClient().isEmpty()) {
+            running.put(action.startedClient(), action);
+        }
+    }
+
+    /// Whether an action restarts a client only to change settings that the student chooses before
+    /// the replay.
+    private boolean isNeedlessRestart(Action action) {
+        Action before = running.get(action.startedClient());
+        return before != null
+                && added.keySet().stream()
+                        .noneMatch(each -> each.name().equals(action.startedClient()))
+                && !ClientPlans.differOnlyIn(List.of(), action, before)
+                && ClientPlans.differOnlyIn(settings, action, before);
+    }
+
+    /// Whether the values undo a move, and change nothing else.
+    boolean undoOnly(Map<String, String> values) {
+        return values.entrySet().stream()
+                .allMatch(value ->
+                        ofMoves.stream()
+                                .anyMatch(each ->
+                                        each.key().equals(value.getKey())
+                                                && each.values()
+                                                        .getFirst()
+                                                        .equals(value.getValue())));
     }
 
     /// Whether an action starts a new client that does the job of a setting's owner.
@@ -115,7 +199,18 @@ final class MovedSettings {
     Lesson.Step take(Lesson.Step move) {
         List<String> sentences = new ArrayList<>();
         List<Action> left = new ArrayList<>(move.actions());
+        for (Action restart : move.actions()) {
+            if (isNeedlessRestart(restart)) {
+                left.removeAll(List.of(restart, new Action.StopClient(restart.startedClient())));
+            }
+        }
         for (Action action : move.actions()) {
+            follow(action);
+            ofMoves.stream()
+                    .filter(each -> each.setBy(action).equals(Optional.of(each.values().getLast())))
+                    .forEach(each ->
+                            sentences.add(
+                                    say("This move sets %s to your choice.", each.setting())));
             for (ChangeableSetting setting : settings) {
                 setting.setBy(action)
                         .ifPresent(value -> {
@@ -161,7 +256,7 @@ final class MovedSettings {
 
     /// The student can also choose the values of the moves.
     List<ChangeableSetting> mayChange() {
-        return settings.stream()
+        return Stream.concat(settings.stream(), ofMoves.stream())
                 .map(each ->
                         new ChangeableSetting(
                                 each.owner(),

@@ -1,5 +1,6 @@
 package dev.vitrine.lesson;
 
+import dev.vitrine.lesson.expression.Function;
 import dev.vitrine.lesson.expression.ParsedExpression;
 
 import org.jspecify.annotations.Nullable;
@@ -8,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// What makes a lesson a puzzle: the student breaks its cluster in a few moves, and then prevents
 /// that. The lesson's summary is the goal in words, and its only chapter is the first solution.
@@ -52,7 +54,14 @@ public record Puzzle(
             @Nullable ParsedExpression lasting,
             long forMs,
             ParsedExpression condition,
-            List<NearMiss> nearMisses) {}
+            List<NearMiss> nearMisses) {
+        /// The functions in `lasting` and `condition`, in this order.
+        Stream<Function> functions() {
+            return Stream.concat(Stream.ofNullable(lasting), Stream.of(condition))
+                    .flatMap(each -> each.expression().calls())
+                    .map(call -> call.function());
+        }
+    }
 
     /// Something that looks like the goal, and does not count.
     ///
@@ -83,6 +92,12 @@ public record Puzzle(
             List<String> hints,
             List<Expectation> facts,
             List<Remedy> remedies) {
+        /// Whether the puzzle's file lists this setting. Other settings come from the student's
+        /// moves.
+        public boolean offers(ChangeableSetting setting) {
+            return mayChange.stream().anyMatch(each -> each.key().equals(setting.key()));
+        }
+
         /// The first remedy whose settings all have these values. A client that the student has
         /// added may have a value in place of the puzzle's own client.
         public Optional<Remedy> remedyOf(Map<String, String> values) {
@@ -100,5 +115,7 @@ public record Puzzle(
         }
     }
 
-    public record Remedy(Map<String, String> settings, String explanation, String cost) {}
+    /// @param isLessSafe whether it accepts another harm, such as lost or skipped records
+    public record Remedy(
+            Map<String, String> settings, String explanation, String cost, boolean isLessSafe) {}
 }

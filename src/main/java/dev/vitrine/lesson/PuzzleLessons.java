@@ -165,8 +165,9 @@ public record PuzzleLessons(Lesson lesson) {
         }
         return all.stream()
                 .filter(values ->
-                        settings.differ(values)
-                                && puzzle().prevention().remedyOf(values).isPresent())
+                        (settings.differ(values)
+                                        && puzzle().prevention().remedyOf(values).isPresent())
+                                || (!values.isEmpty() && settings.undoOnly(values)))
                 .distinct()
                 .toList();
     }

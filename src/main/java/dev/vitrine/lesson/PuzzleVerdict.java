@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The harm that a puzzle is about, in one state of its cluster.
@@ -38,17 +39,29 @@ public record PuzzleVerdict(@Nullable Trouble trouble, List<Reference> evidence)
                 .orElseGet(() -> new PuzzleVerdict(null, puzzle.references()));
     }
 
+    /// If the goal is about who reads, the evidence is each consumer's count since an earlier
+    /// state.
+    ///
+    /// @param from the state at the last move
+    public static PuzzleVerdict since(Puzzle puzzle, Snapshot from, Snapshot now) {
+        if (!PuzzleCounts.mainOf(puzzle).equals(Optional.of(PuzzleCounts.Count.BUSIEST))) {
+            return of(puzzle, now);
+        }
+        return new PuzzleVerdict(
+                null,
+                PuzzleCounts.readSince(from, now).entrySet().stream()
+                        .flatMap(each ->
+                                pin(
+                                        each.getValue() == 0
+                                                ? say("no new record")
+                                                : say("%s new {record|records}", each.getValue()),
+                                        Stream.of(new Subject.OfClient(each.getKey()))))
+                        .toList());
+    }
+
     /// The harms that the functions of the goal measure.
     private static List<Kind> kinds(Puzzle puzzle) {
-        Puzzle.Goal goal = puzzle.goal();
-        return Stream.of(Stream.ofNullable(goal.lasting()), Stream.of(goal.condition()))
-                .flatMap(each -> each)
-                .flatMap(each -> each.expression().calls())
-                .map(call -> kinds(call.function()))
-                .filter(each -> !each.isEmpty())
-                .flatMap(List::stream)
-                .distinct()
-                .toList();
+        return puzzle.goal().functions().flatMap(each -> kinds(each).stream()).distinct().toList();
     }
 
     private static List<Kind> kinds(Function measure) {

@@ -105,7 +105,9 @@ final class PuzzleWaysTest {
         assertThat(student.text("#puzzle-sentence") + student.text("#puzzle-text"))
                 .contains("large")
                 .doesNotContain("in-sync");
-        assertThat(prevent("too-large")).contains("the test plays these");
+        assertThat(prevent("too-large")).contains("your moves again");
+        assertThat(student.text("#puzzle-sentence"))
+                .contains("You have undone", "max.message.bytes");
     }
 
     @Test
@@ -185,6 +187,26 @@ final class PuzzleWaysTest {
 
         assertThat(student.test(Map.of("shop acks", "all", "orders min.insync.replicas", "3")))
                 .isEqualTo(State.FAILED);
+    }
+
+    @Test
+    @Tag(Sweep.ONLY_WHOLE)
+    void remedyThatIsLessSafeSaysSo() {
+        win("break-no-orders", "less-safe", solutionsOf("break-no-orders").get(1).moves());
+        student.prevent();
+        assertThat(student.test(Map.of("orders min.insync.replicas", "1"))).isEqualTo(State.PASSED);
+        student.seesEvidence("less-safe-passed");
+        assertThat(student.text("#puzzle-status")).contains("less safe", "Before: ", "Now: ");
+    }
+
+    @Test
+    @Tag(Sweep.ONLY_WHOLE)
+    void studentCanChooseThreeReplicasAgain() {
+        win("break-no-orders", "replicas", solutionsOf("break-no-orders").get(1).moves());
+        student.prevent();
+        assertThat(student.test(Map.of("orders-0 replicas", "1, 2, 3"))).isEqualTo(State.PASSED);
+        student.seesEvidence("replicas-passed");
+        assertThat(student.text("#puzzle-status")).startsWith("✓ Test passed.");
     }
 
     @Test

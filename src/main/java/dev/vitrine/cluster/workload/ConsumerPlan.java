@@ -36,6 +36,7 @@ public record ConsumerPlan(
         Commit commit,
         long processingMs,
         int stuckAfter,
+        Loop loop,
         Failures failures,
         Output output,
         Share share,
@@ -63,6 +64,21 @@ public record ConsumerPlan(
         NEVER;
 
         /// `after processing`
+        public String text() {
+            return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+        }
+    }
+
+    /// How the program around `poll()` is written.
+    public enum Loop {
+        /// It processes all records of a poll before the next poll. It goes on after a failed
+        /// commit.
+        PLAIN,
+        /// It hands the records to a worker thread, and polls again at once.
+        WORKER_THREAD,
+        /// Like [#PLAIN], but a `CommitFailedException` ends it.
+        NO_CATCH;
+
         public String text() {
             return name().toLowerCase(Locale.ROOT).replace('_', ' ');
         }
@@ -224,6 +240,18 @@ public record ConsumerPlan(
                     "a manual share consumer waits for actions: leave out processingMs, stuckAfter"
                             + " and failsOn");
         }
+        if (loop != Loop.PLAIN
+                && (share != Share.NO
+                        || !output.equals(Output.NONE)
+                        || !failures.equals(Failures.NONE))) {
+            throw new WorkloadException(
+                    "a consumer with another loop only reads: leave out share, writesTo, countsBy"
+                            + " and failsOn");
+        }
+        if (loop == Loop.WORKER_THREAD && commit != Commit.AUTO) {
+            throw new WorkloadException(
+                    "a consumer with a worker thread commits automatically: leave out commit");
+        }
         login.checkWith(settings);
         ClientSettings.checkConsumer(settings);
     }
@@ -241,6 +269,9 @@ public record ConsumerPlan(
             shown.put(
                     "commit",
                     output.isTransactional() ? ShownConsumer.IN_TRANSACTIONS : commit.text());
+        }
+        if (loop == Loop.WORKER_THREAD) {
+            shown.put(ShownConsumer.WORKER_THREAD, "");
         }
         if (processingMs > 0) {
             shown.put(ShownConsumer.PROCESSING, processingMs + " ms");
@@ -335,6 +366,7 @@ public record ConsumerPlan(
                 Commit.AUTO,
                 0,
                 NEVER_STUCK,
+                Loop.PLAIN,
                 Failures.NONE,
                 Output.NONE,
                 Share.NO,
@@ -356,6 +388,7 @@ public record ConsumerPlan(
                 commit,
                 processingMs,
                 stuckAfter,
+                loop,
                 failures,
                 output,
                 share,
@@ -371,6 +404,7 @@ public record ConsumerPlan(
                 when,
                 workMs,
                 stuckAfter,
+                loop,
                 failures,
                 output,
                 share,
@@ -386,6 +420,7 @@ public record ConsumerPlan(
                 commit,
                 processingMs,
                 records,
+                loop,
                 failures,
                 output,
                 share,
@@ -401,6 +436,7 @@ public record ConsumerPlan(
                 commit,
                 processingMs,
                 stuckAfter,
+                loop,
                 others,
                 output,
                 share,
@@ -416,8 +452,25 @@ public record ConsumerPlan(
                 commit,
                 processingMs,
                 stuckAfter,
+                loop,
                 failures,
                 other,
+                share,
+                login,
+                settings);
+    }
+
+    public ConsumerPlan with(Loop other) {
+        return new ConsumerPlan(
+                name,
+                group,
+                topics,
+                commit,
+                processingMs,
+                stuckAfter,
+                other,
+                failures,
+                output,
                 share,
                 login,
                 settings);
@@ -431,6 +484,7 @@ public record ConsumerPlan(
                 commit,
                 processingMs,
                 stuckAfter,
+                loop,
                 failures,
                 output,
                 other,
@@ -446,6 +500,7 @@ public record ConsumerPlan(
                 commit,
                 processingMs,
                 stuckAfter,
+                loop,
                 failures,
                 output,
                 share,
@@ -462,6 +517,7 @@ public record ConsumerPlan(
                 commit,
                 processingMs,
                 stuckAfter,
+                loop,
                 failures,
                 output,
                 share,
@@ -487,6 +543,7 @@ public record ConsumerPlan(
                 commit,
                 processingMs,
                 stuckAfter,
+                loop,
                 failures,
                 output.isTransactional()
                         ? new Output(output.topic(), otherName, output.countsBy())

@@ -78,6 +78,9 @@ public final class LessonConsumer extends ReadingClient {
     /// Null if it takes the records as they come.
     private final @Nullable PartitionTurns turns;
 
+    /// Null without a worker thread.
+    private final @Nullable WorkerQueue worker;
+
     private final Progress progress;
     private volatile boolean ended;
 
@@ -116,6 +119,10 @@ public final class LessonConsumer extends ReadingClient {
         this.metadata = new ClientMetadataReporter(plan.name(), clock, events);
         this.time = new ClusterTime(clock);
         this.progress = new Progress();
+        this.worker =
+                plan.loop() == ConsumerPlan.Loop.WORKER_THREAD
+                        ? new WorkerQueue(plan.processingMs())
+                        : null;
         ConsumerConfig config = ClientSettings.ofConsumer(plan, bootstrap);
         // The client connects at once. Without this event first, it would count as a client outside
         // Vitrine.
@@ -280,6 +287,10 @@ public final class LessonConsumer extends ReadingClient {
                     turns == null || !kafka.paused().isEmpty()
                             ? kafka.poll(POLL)
                             : turns.poll(POLL);
+            if (worker != null) {
+                handOver(polled, worker);
+                return;
+            }
             boolean mayWork =
                     plan.commit() != Commit.BEFORE_PROCESSING || polled.isEmpty() || commit();
             Map<TopicPartition, Long> left = new HashMap<>();
@@ -311,6 +322,20 @@ public final class LessonConsumer extends ReadingClient {
             // The next poll tries again.
         } catch (UnknownMemberIdException | StaleMemberEpochException e) {
             // The group removed this member; the next poll joins again.
+        }
+    }
+
+    /// Gives new records to the worker thread, and counts those that it has finished.
+    private void handOver(ConsumerRecords<byte[], byte[]> polled, WorkerQueue queue) {
+        long nowMs = clock.nowMs();
+        polled.forEach(each -> queue.add(each, nowMs));
+        while (done != plan.stuckAfter()) {
+            ConsumerRecord<byte[], byte[]> finished = queue.takeFinished(nowMs);
+            if (finished == null) {
+                return;
+            }
+            countRead(finished, run, ledger, history);
+            done++;
         }
     }
 
@@ -425,6 +450,10 @@ public final class LessonConsumer extends ReadingClient {
                     | UnknownMemberIdException
                     | StaleMemberEpochException
                     | RetriableException e) {
+                if (e instanceof CommitFailedException
+                        && plan.loop() == ConsumerPlan.Loop.NO_CATCH) {
+                    throw e;
+                }
                 // There is no response, or the group removed this member. The next poll joins
                 // again.
                 return false;
@@ -544,7 +573,7 @@ public final class LessonConsumer extends ReadingClient {
     }
 
     private void pauseOrResume() {
-        if (pausing) {
+        if (pausing || (worker != null && worker.isFull())) {
             giveBack();
             kafka.pause(kafka.assignment());
         } else {

@@ -10,12 +10,12 @@ import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.ChangeableSetting;
 import dev.vitrine.lesson.ChangeableSetting.Owner;
+import dev.vitrine.lesson.ClientPlans;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.model.projection.snapshot.Snapshot.TopicView;
 
-import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
@@ -24,7 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// The settings that a challenge leaves to the student, on a live cluster. Thread-safe, like its
@@ -33,8 +33,12 @@ public final class ChallengeSettings {
     private final List<ChangeableSetting> all;
     private final Workload workload;
 
-    /// The values for clients that only the test starts, by [ChangeableSetting#key].
+    /// The values that take effect only during the test, by [ChangeableSetting#key].
     private final Map<String, String> later = new ConcurrentHashMap<>();
+
+    /// For each setting that only a puzzle's move changes: the value of that move. The student's
+    /// choice replaces it.
+    private final Map<String, String> moved = new ConcurrentHashMap<>();
 
     public ChallengeSettings(List<ChangeableSetting> all, Workload workload) {
         this.all = List.copyOf(all);
@@ -45,12 +49,17 @@ public final class ChallengeSettings {
     public ChallengeSettings(Lesson lesson, Workload workload) {
         this(Objects.requireNonNull(lesson.challenge()).mayChange(), workload);
         for (ChangeableSetting each : all) {
-            if (lesson.topology().actions().stream()
-                    .noneMatch(start -> start.startedClient().equals(each.name()))) {
+            boolean isClient = each.owner() == Owner.PRODUCER || each.owner() == Owner.CONSUMER;
+            if (isClient
+                    && lesson.topology().actions().stream()
+                            .noneMatch(start -> start.startedClient().equals(each.name()))) {
                 lesson.actions().stream()
                         .filter(start -> start.startedClient().equals(each.name()))
                         .forEach(start ->
                                 each.setBy(start).ifPresent(value -> later.put(each.key(), value)));
+            } else if (lesson.puzzle() != null && !lesson.puzzle().prevention().offers(each)) {
+                moved.put(each.key(), each.values().getLast());
+                later.put(each.key(), each.values().getLast());
             }
         }
     }
@@ -211,6 +220,7 @@ public final class ChallengeSettings {
                 like.commit(),
                 like.processingMs(),
                 like.stuckAfter(),
+                like.loop(),
                 like.failures(),
                 like.output(),
                 like.share(),
@@ -218,39 +228,22 @@ public final class ChallengeSettings {
                 like.settings());
     }
 
-    /// An action of the test. A client that it starts has the values that the student has chosen.
+    /// An action of the test, with the values that the student has chosen.
     ///
     /// @param chosen by [ChangeableSetting#key]
     public Action withChosen(Action action, Map<String, String> chosen) {
-        return switch (action) {
-            case Action.StartProducer(ProducerPlan plan) -> {
-                ProducerPlan changed = plan;
-                for (ChangeableSetting each : of(Owner.PRODUCER, plan.name())) {
-                    String value = chosen.get(each.key());
-                    changed = value == null ? changed : each.in(changed, value);
-                }
-                yield new Action.StartProducer(changed);
+        Action changed = action;
+        for (ChangeableSetting each : all) {
+            String value = chosen.get(each.key());
+            boolean isReplaced =
+                    moved.containsKey(each.key())
+                            ? each.setBy(action).equals(Optional.of(moved.get(each.key())))
+                            : !action.startedClient().isEmpty();
+            if (value != null && isReplaced) {
+                changed = each.in(changed, value);
             }
-            case Action.StartConsumer(ConsumerPlan plan) -> {
-                ConsumerPlan changed = plan;
-                for (ChangeableSetting each : of(Owner.CONSUMER, plan.name())) {
-                    String value = chosen.get(each.key());
-                    changed = value == null ? changed : each.in(changed, value);
-                }
-                yield new Action.StartConsumer(changed);
-            }
-            case Action.Administrative _,
-                    Action.Unawaited _,
-                    Action.OfRunningClient _,
-                    Action.OfTable _,
-                    Action.OfProgram _,
-                    Action.Settle _,
-                    Action.AddBroker _,
-                    Action.Command _,
-                    Action.Break _,
-                    Action.Time _ ->
-                    action;
-        };
+        }
+        return changed;
     }
 
     private List<ChangeableSetting> of(Owner owner, String name) {
@@ -278,11 +271,14 @@ public final class ChallengeSettings {
                     has(Owner.PARTITION, id.toString(), ChangeableSetting.REPLICAS);
             case Action.StartProducer(ProducerPlan plan) -> {
                 ProducerPlan now = workload.producerPlan(plan.name());
-                yield now != null && isSameBut(plan, now);
+                yield now != null
+                        && ClientPlans.differOnlyIn(all, action, new Action.StartProducer(now));
             }
             case Action.StartConsumer(ConsumerPlan plan) -> {
                 ConsumerPlan now = workload.consumerPlan(plan.name());
-                yield now == null ? mayResize(plan.group()) : isSameBut(plan, now);
+                yield now == null
+                        ? mayResize(plan.group())
+                        : ClientPlans.differOnlyIn(all, action, new Action.StartConsumer(now));
             }
             case Action.StopClient(String client) -> {
                 ConsumerPlan now = workload.consumerPlan(client);
@@ -303,46 +299,5 @@ public final class ChallengeSettings {
 
     private boolean mayResize(String group) {
         return has(Owner.GROUP, group, ChangeableSetting.CONSUMERS);
-    }
-
-    private boolean isSameBut(ProducerPlan plan, ProducerPlan now) {
-        ProducerPlan back = plan;
-        for (ChangeableSetting each : of(Owner.PRODUCER, plan.name())) {
-            back = each.in(back, each.of(now));
-        }
-        return back.topic().equals(now.topic())
-                && back.partition() == now.partition()
-                && back.acks().equals(now.acks())
-                && back.keys().equals(now.keys())
-                && back.values().equals(now.values())
-                && back.recordBytes() == now.recordBytes()
-                && back.filling() == now.filling()
-                && back.recordsPerSecond() == now.recordsPerSecond()
-                && back.settings().equals(now.settings());
-    }
-
-    private boolean isSameBut(ConsumerPlan plan, ConsumerPlan now) {
-        ConsumerPlan back = plan;
-        for (ChangeableSetting each : of(Owner.CONSUMER, plan.name())) {
-            back = each.in(back, each.of(now));
-        }
-        return back.group().equals(now.group())
-                && back.topics().equals(now.topics())
-                && back.commit() == now.commit()
-                && back.processingMs() == now.processingMs()
-                && back.stuckAfter() == now.stuckAfter()
-                && back.failures().equals(now.failures())
-                && back.output().equals(now.output())
-                && withoutDefaults(back.settings()).equals(withoutDefaults(now.settings()));
-    }
-
-    /// The form of the window also writes down what is Kafka's default.
-    private static Map<String, String> withoutDefaults(Map<String, String> settings) {
-        Map<String, Object> defaults = ConsumerConfig.configDef().defaultValues();
-        Map<String, String> left = new TreeMap<>(settings);
-        left.entrySet()
-                .removeIf(each ->
-                        each.getValue().equals(String.valueOf(defaults.get(each.getKey()))));
-        return left;
     }
 }

@@ -62,6 +62,16 @@ final class ConsumerFields {
                             new Whole(0, LessonProducer.SEND_MAX).orElse(ConsumerPlan.NEVER_STUCK),
                             "The consumer finishes this many records and hangs on the next."),
                     field(
+                            "loop",
+                            new OneOf(
+                                            Stream.of(ConsumerPlan.Loop.values())
+                                                    .map(ConsumerPlan.Loop::text)
+                                                    .toList())
+                                    .orElse(ConsumerPlan.Loop.PLAIN.text()),
+                            "With worker thread, the consumer polls again before its records are"
+                                    + " processed. With no catch, a CommitFailedException ends it."
+                                    + " Default: plain."),
+                    field(
                             "failsOn",
                             new Prose(),
                             "The consumer cannot process records whose value contains this text. It"
@@ -127,6 +137,11 @@ final class ConsumerFields {
                             .withFailures(failures(reader, fields))
                             .withOutput(output(reader, fields))
                             .with(Share.valueOf(fields.text("share").toUpperCase(Locale.ROOT)))
+                            .with(
+                                    ConsumerPlan.Loop.valueOf(
+                                            fields.text("loop")
+                                                    .replace(' ', '_')
+                                                    .toUpperCase(Locale.ROOT)))
                             .with(reader.rights().login(fields));
             plan.checkSettings();
             reader.symbols().consumers().add(plan.name());
@@ -185,6 +200,7 @@ final class ConsumerFields {
         json.put("commit", plan.commit().text());
         json.put("processingMs", plan.processingMs());
         json.put("stuckAfter", plan.stuckAfter());
+        json.put("loop", plan.loop().text());
         json.put("failsOn", plan.failures().on());
         json.put("skipsFailures", plan.failures().skipped());
         json.put("deadLetterTopic", plan.failures().deadLetterTopic());

@@ -156,6 +156,7 @@ record PuzzleReader(
                                 new Puzzle.Remedy(
                                         settings.values(each, "with"),
                                         each.text("explain"),
-                                        each.text("cost"))));
+                                        each.text("cost"),
+                                        each.isTrue("lessSafe"))));
     }
 }

@@ -148,7 +148,12 @@ final class PuzzleSchema {
                                 new Kind.Settings(),
                                 "The values that the student must have chosen. Default: any."),
                         required("explain", new Prose(), "Why the moves do no harm now."),
-                        required("cost", new Prose(), "What the remedy costs."));
+                        required("cost", new Prose(), "What the remedy costs."),
+                        field(
+                                "lessSafe",
+                                new Kind.Bool(),
+                                "The remedy accepts another harm, such as lost or skipped records."
+                                        + " The verdict says so."));
         return object(
                 "prevention",
                 "a prevention",

@@ -50,6 +50,9 @@ final class ChallengePlay extends ForwardingAudience {
     /// Only used on the player's thread.
     private boolean hasFailed;
 
+    /// The state at the start of the newest step, which is a move in a puzzle.
+    private volatile Snapshot atLastMove = Snapshot.EMPTY;
+
     /// Null before the student may change something.
     private volatile @Nullable ChallengeSettings settings;
 
@@ -141,7 +144,9 @@ final class ChallengePlay extends ForwardingAudience {
     public void onChapter(int number, Chapter chapter) {}
 
     @Override
-    public void onStep(String number, Step step) {}
+    public void onStep(String number, Step step) {
+        atLastMove = player.now();
+    }
 
     @Override
     public void awaitShow() {}
@@ -216,9 +221,10 @@ final class ChallengePlay extends ForwardingAudience {
         }
         lesson.stopTime();
         long nowMs = session.cluster().clock().nowMs();
+        long outOfSequence = PuzzlePlay.outOfSequence(player);
         lesson.show(() -> {
             flow.reset();
-            model.puzzle().setStoppedAtMs(nowMs);
+            model.puzzle().setStopped(nowMs, atLastMove, outOfSequence);
         });
     }
 

@@ -2,6 +2,7 @@ package dev.vitrine.ui.course;
 
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.PuzzleLessons;
+import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.run.player.Audience;
 import dev.vitrine.run.player.Player;
 import dev.vitrine.run.player.replay.PreventionSearch;
@@ -20,6 +21,12 @@ final class PuzzlePlay {
     private final Player player;
     private final LessonModel model;
     private final Runnable onWin;
+
+    /// The number of moves so far, and the state at the last one. The attempt reports one state at
+    /// a time.
+    private int moves;
+
+    private Snapshot atLastMove = Snapshot.EMPTY;
 
     /// Null before the win. Only used on the JavaFX thread.
     private @Nullable PreventionSearch search;
@@ -43,10 +50,16 @@ final class PuzzlePlay {
         if (isWon) {
             lesson.stopTime();
         }
+        if (state.history().size() != moves) {
+            moves = state.history().size();
+            atLastMove = player.now();
+        }
+        Snapshot from = atLastMove;
+        long outOfSequence = isWon ? outOfSequence(player) : 0;
         lesson.show(() -> {
             // The stage is empty until the first step.
             model.stepProperty().set(1);
-            model.puzzle().setStoppedAtMs(state.endedAtMs());
+            model.puzzle().setStopped(state.endedAtMs(), from, outOfSequence);
             model.puzzle().stateProperty().set(state);
             if (isWon) {
                 lesson.report(new ProgressEvent.GoalReached());
@@ -54,6 +67,15 @@ final class PuzzlePlay {
                 searchFor(state);
             }
         });
+    }
+
+    /// The records that the player's consumers have read after a newer record with the same key.
+    static long outOfSequence(Player player) {
+        return player.now().clients().stream()
+                .filter(each -> each.inApp() && each.consumes())
+                .mapToLong(
+                        each -> player.run().workload().ledger().consumed(each.name()).lateOfKey())
+                .sum();
     }
 
     /// A move that began before the win may end after it. Then the search begins again.
@@ -77,6 +99,10 @@ final class PuzzlePlay {
                         .whenComplete((found, _) ->
                                 lesson.show(() -> {
                                     if (asked.equals(search)) {
+                                        if (found != null && found.hasOwnMoves()) {
+                                            model.puzzle().keepCounts();
+                                        }
+
                                         // Without other clusters, for example on a full disk, the
                                         // stored moves are the safe choice.
                                         then.accept(

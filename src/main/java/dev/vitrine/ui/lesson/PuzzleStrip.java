@@ -143,7 +143,9 @@ final class PuzzleStrip extends Strip {
         PuzzleTexts texts = withAnnouncement(PuzzleTexts.of(lesson, puzzle, test));
         boolean isPassed = puzzle.isPreventing() && test.stateProperty().get() == State.PASSED;
         status.setText(texts.status());
-        status.pseudoClassStateChanged(GOOD, puzzle.isWon() || isPassed);
+        status.pseudoClassStateChanged(
+                GOOD,
+                puzzle.isWon() || (isPassed && !test.isLessSafe() && puzzle.failedRecords() == 0));
         status.pseudoClassStateChanged(BAD, puzzle.isPreventing() && test.isToBeRepeated());
         showMoves(puzzle.stateProperty().get().moves());
         showLines(texts);

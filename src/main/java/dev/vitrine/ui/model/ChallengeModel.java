@@ -3,6 +3,7 @@ package dev.vitrine.ui.model;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.lesson.Challenge;
+import dev.vitrine.lesson.ChangeableSetting;
 import dev.vitrine.lesson.Expectation;
 import dev.vitrine.lesson.FactResult;
 import dev.vitrine.lesson.Lesson;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /// What a challenge shows in the lesson view.
@@ -180,10 +182,47 @@ public final class ChallengeModel {
                 .map(it -> say("The cost: %s", it.cost()));
     }
 
+    /// Whether the remedy that has passed the test accepts another harm.
+    public boolean isLessSafe() {
+        return remedy().filter(Puzzle.Remedy::isLessSafe).isPresent();
+    }
+
     private Optional<Puzzle.Remedy> remedy() {
-        return Optional.ofNullable(lesson.get())
-                .map(Lesson::puzzle)
-                .flatMap(it -> it.prevention().remedyOf(values.get()));
+        Puzzle puzzle = Optional.ofNullable(lesson.get()).map(Lesson::puzzle).orElse(null);
+        Challenge now = challenge();
+        if (puzzle == null || now == null) {
+            return Optional.empty();
+        }
+        List<ChangeableSetting> changed =
+                now.mayChange().stream()
+                        .filter(each ->
+                                !Objects.equals(
+                                        values.get().get(each.key()), unchanged.get(each.key())))
+                        .toList();
+        // The puzzle's own remedies are about the settings that its file lists.
+        List<ChangeableSetting> undone =
+                changed.stream()
+                        .filter(each ->
+                                puzzle.prevention().mayChange().stream()
+                                        .noneMatch(own -> own.setting().equals(each.setting())))
+                        .toList();
+        Optional<Puzzle.Remedy> undo =
+                undone.stream()
+                        .findFirst()
+                        .map(each ->
+                                new Puzzle.Remedy(
+                                        Map.of(),
+                                        say(
+                                                "You have undone your change of “%s”. So your moves"
+                                                        + " do no harm.",
+                                                SettingText.name(each)),
+                                        say(
+                                                "The cluster is not safer than at the start. The"
+                                                        + " same change would do the harm again."),
+                                        false));
+        return undone.size() == changed.size() && undo.isPresent()
+                ? undo
+                : puzzle.prevention().remedyOf(values.get()).or(() -> undo);
     }
 
     /// Whether a challenge is shown, and its test is passed or failed.

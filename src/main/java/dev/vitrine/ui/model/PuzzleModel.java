@@ -4,6 +4,7 @@ import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Puzzle;
+import dev.vitrine.lesson.PuzzleCounts;
 import dev.vitrine.lesson.PuzzleVerdict;
 import dev.vitrine.model.projection.finding.Finding;
 import dev.vitrine.model.projection.finding.FindingsFeed;
@@ -55,6 +56,14 @@ public final class PuzzleModel {
     private long stoppedAtMs = Long.MAX_VALUE;
     private String lastId = "";
 
+    /// The state at the last move, of the student or of the test.
+    private Snapshot countedFrom = Snapshot.EMPTY;
+
+    private long outOfSequence;
+
+    /// The counts at the win; null if the test plays other moves than the student's.
+    private @Nullable PuzzleCounts atWin;
+
     PuzzleModel(ChallengeModel challenge) {
         this.challenge = challenge;
         challenge
@@ -74,6 +83,7 @@ public final class PuzzleModel {
             hint.set(0);
         }
         lastId = next.id();
+        atWin = null;
         lesson.set(next);
     }
 
@@ -121,8 +131,31 @@ public final class PuzzleModel {
     /// Call it before a verdict.
     ///
     /// @param atMs when the cluster's time stopped
-    public void setStoppedAtMs(long atMs) {
+    /// @param atLastMove the counts of records read begin in this state
+    /// @param recordsOutOfSequence the records that were read after a newer record with their key
+    public void setStopped(long atMs, Snapshot atLastMove, long recordsOutOfSequence) {
+        countedFrom = atLastMove;
         stoppedAtMs = atMs;
+        outOfSequence = recordsOutOfSequence;
+    }
+
+    /// Keeps the counts of the win, because the test plays the same moves.
+    public void keepCounts() {
+        atWin = counts().orElse(null);
+    }
+
+    private Optional<PuzzleCounts> counts() {
+        return puzzle().map(it -> PuzzleCounts.of(it, countedFrom, cluster.get(), outOfSequence));
+    }
+
+    /// The counts of the test beside those of the win.
+    public String comparison() {
+        return counts().map(now -> now.comparedWith(atWin)).orElse("");
+    }
+
+    /// The records that producers have given up in this run.
+    public long failedRecords() {
+        return counts().map(it -> it.count(PuzzleCounts.Count.FAILED)).orElse(0L);
     }
 
     public long stoppedAtMs() {
@@ -154,7 +187,7 @@ public final class PuzzleModel {
     private void judge() {
         verdict.set(
                 puzzle().filter(_ -> hasHarm())
-                        .map(it -> PuzzleVerdict.of(it, cluster.get()))
+                        .map(it -> PuzzleVerdict.since(it, countedFrom, cluster.get()))
                         .orElse(PuzzleVerdict.NONE));
     }
 

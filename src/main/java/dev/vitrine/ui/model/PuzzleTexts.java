@@ -48,7 +48,12 @@ public record PuzzleTexts(String status, String sentence, String more, @Nullable
                         .filter(each -> !each.isEmpty())
                         .findFirst()
                         .or(() -> model.trouble().map(it -> say(it.sentence())))
-                        .orElse(model.hint().isEmpty() ? lesson.watchFor() : "");
+
+                        // This text describes the start, which a move changes.
+                        .orElse(
+                                model.hint().isEmpty() && state.moves().isEmpty()
+                                        ? lesson.watchFor()
+                                        : "");
         return new PuzzleTexts(
                 status, say("Your goal: %s", lesson.summary()), withHint(more, model), null);
     }
@@ -86,7 +91,7 @@ public record PuzzleTexts(String status, String sentence, String more, @Nullable
 
     private static PuzzleTexts preventing(Lesson lesson, PuzzleModel model, ChallengeModel test) {
         String about = lesson.chapters().getFirst().title();
-        String failed = "✗ " + say("Test failed. Time has stopped.");
+        String failed = "✗ " + say("Test failed.") + " " + model.comparison();
         String hint = model.hint().orElse("");
         return switch (test.stateProperty().get()) {
             case STARTING, CHANGING ->
@@ -98,7 +103,7 @@ public record PuzzleTexts(String status, String sentence, String more, @Nullable
             case BROKEN -> new PuzzleTexts("", test.sentence(), hint, null);
             case PASSED ->
                     new PuzzleTexts(
-                            "✓ " + say("Test passed. Time has stopped."),
+                            passed(model, test) + " " + model.comparison(),
                             test.sentence(),
                             test.cost().orElse(""),
                             null);
@@ -113,5 +118,14 @@ public record PuzzleTexts(String status, String sentence, String more, @Nullable
                             hint,
                             model);
         };
+    }
+
+    private static String passed(PuzzleModel model, ChallengeModel test) {
+        if (test.isLessSafe()) {
+            return "! " + say("Test passed, but this is less safe.");
+        }
+        return model.failedRecords() > 0
+                ? "! " + say("Test passed, but records failed.")
+                : "✓ " + say("Test passed.");
     }
 }

@@ -11,6 +11,7 @@ public record ShownConsumer(Map<String, String> settings) {
     public static final String IN_TRANSACTIONS = "in transactions";
     public static final String PROCESSING = "processing";
     public static final String FAILS_ON = "failsOn";
+    public static final String WORKER_THREAD = "worker thread";
     public static final String SKIPS_FAILURES = "skipsFailures";
     public static final String DEAD_LETTER_TOPIC = "deadLetterTopic";
 

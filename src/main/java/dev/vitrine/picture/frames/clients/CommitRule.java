@@ -36,7 +36,11 @@ record CommitRule(DrawingBuilder drawing, StageScene scene, StageClient consumer
         if (view == null || !scene.shows(meaning)) {
             return List.of();
         }
-        String words = words(view, CommitRule::words);
+        boolean hasWorker = view.settings().containsKey(ShownConsumer.WORKER_THREAD);
+        String words =
+                hasWorker
+                        ? say("It commits in poll(), while a worker thread does the work.")
+                        : words(view, CommitRule::words);
         if (words.isEmpty()) {
             return List.of();
         }
@@ -49,7 +53,9 @@ record CommitRule(DrawingBuilder drawing, StageScene scene, StageClient consumer
                         lines,
                         false,
                         meaning,
-                        words(view, CommitRule::fewWords)));
+                        hasWorker
+                                ? say("has a worker thread")
+                                : words(view, CommitRule::fewWords)));
     }
 
     /// Empty if the rule is not known.

@@ -31,6 +31,8 @@ record FailureNote(NoteOnCard note, StageClient consumer) {
                     english("a newer program has taken its name"),
                     "UnreleasedInstanceIdException",
                     english("refused: its name is in use"),
+                    "CommitFailedException",
+                    english("its commit failed: it was no member"),
                     "OffsetOutOfRangeException",
                     english("its offset no longer exists"),
                     "NoOffsetForPartitionException",

@@ -49,6 +49,7 @@ final class RestartSentence {
                         plan.commit(),
                         plan.processingMs(),
                         plan.stuckAfter(),
+                        plan.loop(),
                         plan.failures(),
                         plan.output(),
                         plan.share(),
