@@ -2,6 +2,7 @@ package dev.vitrine.lesson;
 
 import static dev.vitrine.support.text.Texts.say;
 
+import dev.vitrine.cluster.live.StartSettings;
 import dev.vitrine.cluster.tools.LessonOptions;
 import dev.vitrine.cluster.tools.ToolCommand;
 import dev.vitrine.cluster.workload.Acknowledgement;
@@ -1072,6 +1073,9 @@ public sealed interface Action {
 
         @Override
         public String button(ShownNames names) {
+            if (value != null && StartSettings.isUnusedAddress(setting, value)) {
+                return say("Advertise a wrong port");
+            }
             return value == null
                     ? say("Set %s to its default", setting)
                     : say("Set %s to %s", setting, value);

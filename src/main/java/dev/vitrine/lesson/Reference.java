@@ -122,4 +122,9 @@ public record Reference(
     public static String addressOf(TopicPartition partition, int broker) {
         return partition + " on " + broker;
     }
+
+    /// This reference to its things alone.
+    public Reference withoutSign() {
+        return new Reference(before, phrase, after, isResult, address, null, things, null);
+    }
 }

@@ -83,11 +83,23 @@ final class QuestionsTest {
     }
 
     @Test
-    void rightAnswerIsRarelyTheLongestOrShortest() throws IOException {
-        List<Asked> all = questions();
+    void rightAnswerIsTheLongestOrShortestAboutAsOftenAsByChance() throws IOException {
+        List<Asked> all =
+                questions().stream().filter(each -> each.answers().size() == CHOICES).toList();
+        assertThat(all.stream().filter(Asked::rightIsLongest))
+                .hasSizeBetween(all.size() / 4, all.size() * 45 / 100);
+        assertThat(all.stream().filter(Asked::rightIsShortest))
+                .hasSizeBetween(all.size() / 4, all.size() * 45 / 100);
+    }
 
-        assertThat(all.stream().filter(Asked::rightIsLongest)).hasSizeLessThan(all.size() / 2);
-        assertThat(all.stream().filter(Asked::rightIsShortest)).hasSizeLessThan(all.size() / 2);
+    @Test
+    void rightAnswerIsNeverTheOnlyOneThatGivesAReason() throws IOException {
+        assertThat(questions())
+                .noneMatch(asked ->
+                        asked.answers().stream()
+                                .filter(each -> each.contains(": "))
+                                .toList()
+                                .equals(List.of(asked.answers().get(asked.right()))));
     }
 
     @Test
@@ -95,22 +107,28 @@ final class QuestionsTest {
         JsonNode right = new ObjectMapper().readTree(ANSWERS.toFile());
         LessonLibrary shipped = new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH);
         for (String id : shipped.course().parts().getFirst().lessons()) {
-            if (id.startsWith("test-")) {
+            Lesson lesson = shipped.read(shipped.find(id).orElseThrow());
+            if (lesson.isPuzzle() || lesson.wording().isFreePlay()) {
                 continue;
             }
-            List<String> answers = right.get(id).valueStream().map(JsonNode::asText).toList();
-            assertThat(shipped.read(shipped.find(id).orElseThrow()).allSteps())
-                    .as(id)
-                    .extracting(Lesson.Step::question)
-                    .filteredOn(asked -> asked != null && asked.text().startsWith("Why "))
-                    .singleElement()
-                    .isInstanceOfSatisfying(
-                            Question.OfChoice.class,
-                            asked ->
-                                    assertThat(asked.choices())
-                                            .allMatch(each ->
-                                                    each.reply().isEmpty()
-                                                            == answers.contains(each.text())));
+            List<Lesson.Step> steps = lesson.allSteps();
+            for (int i = 0; i < steps.size(); i++) {
+                String number = lesson.stepNumbers().get(i);
+                if (steps.get(i).question() instanceof Question.OfChoice asked) {
+                    String answer = right.get(id).get(number).asText();
+                    assertThat(asked.choices())
+                            .as("%s %s", id, number)
+                            .allMatch(each -> each.reply().isEmpty() == each.text().equals(answer));
+                }
+            }
+            if (!id.startsWith("test-")) {
+                assertThat(steps)
+                        .as(id)
+                        .extracting(Lesson.Step::question)
+                        .filteredOn(asked -> asked != null && asked.text().startsWith("Why "))
+                        .singleElement()
+                        .isInstanceOf(Question.OfChoice.class);
+            }
         }
     }
 }

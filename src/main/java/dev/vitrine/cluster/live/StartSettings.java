@@ -59,6 +59,11 @@ public final class StartSettings {
         values = Collections.unmodifiableSortedMap(changed);
     }
 
+    /// Whether a setting advertises a port that Vitrine chooses, at which nobody listens.
+    public static boolean isUnusedAddress(String name, String value) {
+        return name.equals(ADVERTISED) && value.endsWith(":" + UNUSED);
+    }
+
     /// Checks what needs no cluster.
     ///
     /// @throws ClusterException with one sentence when no node can start with this value

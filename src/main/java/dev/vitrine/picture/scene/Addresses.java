@@ -36,6 +36,11 @@ public record Addresses(StageScene scene, ClientView producer) {
                 .findFirst();
     }
 
+    /// The address of a broker's port. Brokers listen only on the loopback interface.
+    public static String of(int port) {
+        return "127.0.0.1:" + port;
+    }
+
     /// The leaders in its metadata.
     public List<Leader> leaders() {
         ClientMetadata metadata = scene.snapshot().metadataOf(producer.name());

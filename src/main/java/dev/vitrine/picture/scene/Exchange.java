@@ -306,10 +306,11 @@ public record Exchange(ClientView producer, Kind kind, Attempt attempt, int held
         }
         return switch (kind) {
             case WAITING -> say("no answer yet");
-            case ANSWER_HELD, ANSWER_LOST -> producer.inApp() ? say("stored") : "";
+            case ANSWER_LOST -> producer.inApp() ? say("stored") : "";
             case STORED -> stored();
             case METADATA -> say("broker %s leads", attempt.leader());
-            case CUT,
+            case ANSWER_HELD,
+                    CUT,
                     WRONG_ADDRESS,
                     REQUEST_HELD,
                     THROTTLED,

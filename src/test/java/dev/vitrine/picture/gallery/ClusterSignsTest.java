@@ -276,8 +276,7 @@ final class ClusterSignsTest {
         assertThat(signs(Sign.BOOTSTRAP_SERVER)).containsExactly("bootstrap server of kiosk");
         assertThat(signs(Sign.ADVERTISED_ADDRESS))
                 .singleElement()
-                .asString()
-                .contains("wrong address");
+                .isEqualTo("advertises 127.0.0.1:1: nobody listens there");
         assertThat(signs(Sign.BARRIER)).isEmpty();
 
         script.produced("kiosk", 1, 0, 0, 1);

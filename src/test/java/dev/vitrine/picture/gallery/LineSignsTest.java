@@ -239,7 +239,7 @@ final class LineSignsTest {
         script.answer("shop", 1, "Produce", "NONE");
         park("shop", PRODUCE, true);
 
-        assertThat(textsOf("barrier-shop@1")).containsExactly("stored", "answer held");
+        assertThat(textsOf("barrier-shop@1")).containsExactly("answer held");
     }
 
     @Test
@@ -249,7 +249,7 @@ final class LineSignsTest {
         script.ask("shop", 1, "Produce", "orders-0");
         script.answer("shop", 1, "Produce", "NONE");
         park("shop", PRODUCE, true);
-        assertThat(textsOf("barrier-shop@1")).containsExactly("stored", "answer held");
+        assertThat(textsOf("barrier-shop@1")).containsExactly("answer held");
         failOver();
         assertThat(textsOf("barrier-shop@1-before")).containsExactly("stored", "answer lost");
     }

@@ -32,6 +32,9 @@ record RouteNotes(DrawingBuilder drawing, StageScene scene, ClientView client, d
     /// The most partitions in a note.
     private static final int LEADERS_MAX = 4;
 
+    /// With more partitions, the note has no room for the addresses of their leaders.
+    private static final int ADDRESSES_MAX = 2;
+
     List<CardPart> ofProducer() {
         if (scene.shows(Sign.TOPIC_NAME, subject())) {
             return topic();
@@ -62,6 +65,11 @@ record RouteNotes(DrawingBuilder drawing, StageScene scene, ClientView client, d
             if (!addresses.unreachable(broker.id()).isEmpty()) {
                 String text = say("broker %s: wrong address", broker.id());
                 learnt.addAll(lines(text, TextStyle.STRONG, Colour.DANGER_TEXT));
+                learnt.addAll(
+                        lines(
+                                Addresses.of(broker.advertisedPort()),
+                                TextStyle.BODY,
+                                Colour.DANGER_TEXT));
             }
         }
         if (learnt.isEmpty() && addresses.leaders().size() <= LEADERS_MAX) {
@@ -69,6 +77,12 @@ record RouteNotes(DrawingBuilder drawing, StageScene scene, ClientView client, d
                 String text = leader.id() + " → " + say("broker %s", leader.node());
                 learnt.addAll(
                         lines(text, TextStyle.STRONG, Colour.hueText(scene.hue(leader.id()))));
+                NodeView broker = scene.snapshot().node(leader.node());
+                if (broker != null
+                        && broker.advertisedPort() > 0
+                        && addresses.leaders().size() <= ADDRESSES_MAX) {
+                    learnt.addAll(plain(Addresses.of(broker.advertisedPort())));
+                }
             }
         }
         if (!learnt.isEmpty()) {

@@ -3,7 +3,6 @@ package dev.vitrine.picture.signs.rules;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.lesson.Sign;
-import dev.vitrine.lesson.Term;
 import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.model.projection.snapshot.Subject;
@@ -22,10 +21,7 @@ final class AddressRule implements SignRule {
         Subject subject = new Subject.OfNode(broker.id());
         String id = "advertised-" + broker.id();
         if (!broker.isAdvertised()) {
-            String exact =
-                    notes.explains(Term.PORT)
-                            ? say("tells clients a wrong address, port %s", broker.advertisedPort())
-                            : say("listens at its own address, but tells clients a wrong address");
+            String address = Addresses.of(broker.advertisedPort());
             SignMeaning wrong =
                     SignMeaning.of(Sign.ADVERTISED_ADDRESS, Colour.DANGER_TEXT, subject);
             notes.add(
@@ -33,13 +29,20 @@ final class AddressRule implements SignRule {
                             id,
                             Look.FILLED_PILL,
                             wrong,
-                            exact,
-                            say("tells clients a wrong address"),
+                            say("advertises %s: nobody listens there", address),
+                            say("advertises %s", address),
                             say("wrong address")));
         } else if (notes.scene().allows(Sign.ADVERTISED_ADDRESS) && broker.isUp()) {
             SignMeaning right = SignMeaning.of(Sign.ADVERTISED_ADDRESS, Colour.GOOD_TEXT, subject);
             notes.addIfReferenced(
-                    Note.of(id, Look.FILLED_PILL, right, say("tells clients its right address")));
+                    Note.of(
+                            id,
+                            Look.FILLED_PILL,
+                            right,
+                            // A repeatable picture has no ports.
+                            broker.advertisedPort() > 0
+                                    ? say("advertises %s", Addresses.of(broker.advertisedPort()))
+                                    : say("tells clients its right address")));
         }
         for (ClientView client : notes.scene().left()) {
             Addresses addresses = new Addresses(notes.scene(), client);
@@ -76,6 +79,7 @@ final class AddressRule implements SignRule {
                             "listens-" + broker.id(),
                             Look.PILL,
                             SignMeaning.of(Sign.PORT, Colour.ACCENT, subject),
+                            say("listens at %s", Addresses.of(broker.brokerPort())),
                             say("port %s", broker.brokerPort())));
         }
     }
