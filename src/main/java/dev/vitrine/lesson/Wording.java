@@ -5,6 +5,7 @@ import java.util.List;
 /// The texts around the steps of a lesson.
 ///
 /// @param practice the id of the exercise that fits; may be empty
+/// @param isFreePlay whether the lesson opens in the window of free play
 /// @param subtitle what it is about, in Kafka's terms; may be empty
 /// @param learnt what the student knows at its end, a sentence each; may be empty
 public record Wording(
@@ -13,9 +14,10 @@ public record Wording(
         Card card,
         List<String> learnt,
         CodePage code,
-        ShownNames names) {
+        ShownNames names,
+        boolean isFreePlay) {
     public static final Wording NONE =
-            new Wording("", "", Card.NONE, List.of(), CodePage.NONE, ShownNames.NONE);
+            new Wording("", "", Card.NONE, List.of(), CodePage.NONE, ShownNames.NONE, false);
 
     /// The picture on the lesson's card.
     ///

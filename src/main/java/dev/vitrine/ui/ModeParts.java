@@ -52,6 +52,9 @@ record ModeParts(
             case Mode.InLesson _, Mode.Puzzle _, Mode.Challenge _ -> {
                 course.hide();
                 layout.open();
+                if (next.isTaskInFreePlay()) {
+                    layout.explore();
+                }
             }
 
             case Mode.Exercise(Path file, Lesson exercise) -> exercises.open(file, exercise);

@@ -23,6 +23,7 @@ import dev.vitrine.ui.course.LessonList;
 import dev.vitrine.ui.course.Lessons;
 import dev.vitrine.ui.course.MyClusters;
 import dev.vitrine.ui.course.Sessions;
+import dev.vitrine.ui.glossary.GlossaryPanel;
 import dev.vitrine.ui.glossary.LinkedText;
 import dev.vitrine.ui.glossary.SentencePhrases;
 import dev.vitrine.ui.model.Catalogue;
@@ -81,6 +82,7 @@ final class NewsActions implements NewsBar.Actions {
 
     private final Region pastFrame = new Region();
     private @Nullable Headline headline;
+    private @Nullable GlossaryPanel glossary;
     private @Nullable Remedy remedy;
     private @Nullable List<Object> remedyOf;
 
@@ -106,6 +108,11 @@ final class NewsActions implements NewsBar.Actions {
         pastFrame.getStyleClass().add("v-past-frame");
         pastFrame.setMouseTransparent(true);
         pastFrame.setVisible(false);
+    }
+
+    /// Makes the terms in the sentence open their entries.
+    void linkTo(GlossaryPanel panel) {
+        glossary = panel;
     }
 
     NewsBar bar() {
@@ -279,8 +286,10 @@ final class NewsActions implements NewsBar.Actions {
     public Region sentence(String text, String style, String id) {
         sentence = text;
         phrases.coloursProperty().set(phrasesOfSentence());
-        return LinkedText.marked(
-                text, style, id, List.copyOf(phrases.coloursProperty().get().keySet()), phrases);
+        List<Reference> references = List.copyOf(phrases.coloursProperty().get().keySet());
+        return glossary == null
+                ? LinkedText.marked(text, style, id, references, phrases)
+                : glossary.sentence(text, style, id, references, phrases);
     }
 
     private Map<Reference, Colour> phrasesOfSentence() {

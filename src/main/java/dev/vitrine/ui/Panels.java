@@ -296,6 +296,13 @@ final class Panels {
         }
     }
 
+    /// Opens the panel of the lesson, which has the goal of a task in free play.
+    void showLesson() {
+        isTemporary = true;
+        fold(Side.LEFT).openProperty().set(true);
+        isTemporary = false;
+    }
+
     /// Opens the inspector, for something that the user has clicked.
     void inspect() {
         records.hide();

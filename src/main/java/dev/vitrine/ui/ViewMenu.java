@@ -47,14 +47,22 @@ record ViewMenu(
         EpisodePlayer episodes) {
     /// @param glossary of the layout that has the button
     void fill(MenuButton button, GlossaryPanel glossary) {
+        fill(button, glossary, List::of);
+    }
+
+    /// @param first gives the items at the top of the menu
+    void fill(MenuButton button, GlossaryPanel glossary, Supplier<List<MenuItem>> first) {
         button.setGraphic(PanelIcon.THEME.node());
         // JavaFX does not open a menu without items.
         button.getItems().setAll(new MenuItem(""));
-        button.setOnShowing(event -> button.getItems().setAll(items(glossary)));
+        button.setOnShowing(event -> button.getItems().setAll(items(glossary, first.get())));
     }
 
-    private List<MenuItem> items(GlossaryPanel glossary) {
-        List<MenuItem> items = new ArrayList<>();
+    private List<MenuItem> items(GlossaryPanel glossary, List<MenuItem> first) {
+        List<MenuItem> items = new ArrayList<>(first);
+        if (!first.isEmpty()) {
+            items.add(new SeparatorMenuItem());
+        }
         if (panels.areShown()) {
             items.addAll(panels.zoom().items());
             CheckMenuItem inspector = new CheckMenuItem(say("Inspector  (F9)"));
@@ -91,6 +99,7 @@ record ViewMenu(
             items.add(metrics);
         }
         items.add(item(say("Show the lesson to a class  (F5)"), lecture::start));
+        items.getLast().setId("present");
         if (comparisons.isOffered()) {
             MenuItem measure = item(say("Vary a setting and measure…"), comparisons::show);
             measure.setId("measure-lesson");

@@ -326,6 +326,8 @@ public final class VitrineWindow implements AutoCloseable {
 
         // The layout with all panels.
         glossary = glossary(stages);
+        news.linkTo(glossary);
+        lesson.glossaryProperty().subscribe(news.bar()::renewSentence);
         sidebar =
                 new LessonSidebar(
                         lesson,
@@ -436,6 +438,12 @@ public final class VitrineWindow implements AutoCloseable {
         tabs.drawer().setOnMoment(line -> incidents.goTo(line.atMs(), line.about()));
         layout.onOpen(challenges::refresh);
         layout.onExplore(lecture::end);
+        modes.currentProperty()
+                .subscribe(mode -> {
+                    if (mode.isTaskInFreePlay()) {
+                        panels.showLesson();
+                    }
+                });
         lesson.lectureProperty().subscribe(course::hide);
         appearance.onChange(style -> {
             films.setTheme(style.theme());
@@ -515,7 +523,7 @@ public final class VitrineWindow implements AutoCloseable {
         new LanguageMenu(lesson, lessons, list, layout).fill(layout.view().language());
         ViewMenu menu = viewMenu();
         menu.fill(bar.viewMenu(), glossary);
-        menu.fill(layout.view().look(), layout.view().glossary());
+        menu.fill(layout.view().look(), layout.view().glossary(), layout.view()::menuItems);
         KeyActions runKeys =
                 new KeyActions(
                         view.model(),

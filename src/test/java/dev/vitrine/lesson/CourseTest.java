@@ -154,7 +154,7 @@ final class CourseTest {
     }
 
     @Test
-    void theFirstStepsTakeAtMost45Minutes() {
+    void theFirstStepsTakeAtMostAnHour() {
         List<String> first = SHIPPED.course().parts().getFirst().lessons();
 
         assertThat(first.getFirst()).isEqualTo("why-kafka");
@@ -163,7 +163,28 @@ final class CourseTest {
                                 .filter(each -> first.contains(each.id()))
                                 .mapToInt(Lesson::minutes)
                                 .sum())
-                .isLessThanOrEqualTo(45);
+                .isLessThanOrEqualTo(60);
+    }
+
+    @Test
+    void theFirstHourEndsWithTwoPuzzlesAndATaskInFreePlay() {
+        List<String> first = SHIPPED.course().parts().getFirst().lessons();
+        List<Lesson> last = LESSONS.subList(first.size() - 3, first.size());
+        assertThat(last.subList(0, 2)).allMatch(Lesson::isPuzzle);
+        assertThat(last.getLast().wording().isFreePlay()).isTrue();
+    }
+
+    @Test
+    void theMainPathNeedsNoTermFromFurtherReading() {
+        List<String> main = SHIPPED.course().mainPath();
+        assertThat(SHIPPED.course().lessons()).containsSubsequence(main);
+        assertThat(main)
+                .containsAll(SHIPPED.course().parts().getFirst().lessons())
+                .contains("rebalance", "kill-the-coordinator", "quorum");
+        assertThat(
+                        termsUsedEarly(
+                                LESSONS.stream().filter(each -> main.contains(each.id())).toList()))
+                .isEmpty();
     }
 
     @Test
@@ -278,9 +299,13 @@ final class CourseTest {
 
     @Test
     void noStepUsesATermBeforeItIsIntroduced() {
+        assertThat(termsUsedEarly(LESSONS)).isEmpty();
+    }
+
+    private static List<String> termsUsedEarly(List<Lesson> lessons) {
         Set<Term> unknown = EnumSet.allOf(Term.class);
         List<String> early = new ArrayList<>();
-        for (Lesson lesson : LESSONS) {
+        for (Lesson lesson : lessons) {
             for (Step step : steps(lesson)) {
                 step.guidance().introduces().forEach(unknown::remove);
                 String text = String.join("\n", texts(step));
@@ -290,7 +315,7 @@ final class CourseTest {
                                 early.add(lesson.id() + " uses \"" + term.word() + "\": " + text));
             }
         }
-        assertThat(early).isEmpty();
+        return early;
     }
 
     @Test

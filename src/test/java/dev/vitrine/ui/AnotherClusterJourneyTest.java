@@ -9,14 +9,16 @@ import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.run.Session;
 
+import javafx.scene.control.CheckMenuItem;
 import javafx.scene.control.TextField;
-import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
 import javafx.scene.text.Text;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+
+import java.util.function.BooleanSupplier;
 
 /// Nothing of one cluster stays in the window when the next one starts.
 @Tag("slow")
@@ -63,11 +65,14 @@ final class AnotherClusterJourneyTest {
     @Test
     void halfSpeedEndsWithItsCluster() {
         startFirstLesson();
-        ToggleButton button = Fx.on(() -> (ToggleButton) open.node("#half-speed"));
+        BooleanSupplier isChecked =
+                () ->
+                        ((CheckMenuItem) Menus.item(open.window().scene(), "half-speed"))
+                                .isSelected();
         open.click("#half-speed");
         Session slow = open.session();
         Await.until("half speed", () -> slow.cluster().clock().slowdown() == 2);
-        assertThat(Fx.on(button::isSelected)).isTrue();
+        assertThat(Fx.on(isChecked::getAsBoolean)).isTrue();
 
         open.click("#to-lessons");
         open.startFromCourse("kill-the-leader");
@@ -76,7 +81,7 @@ final class AnotherClusterJourneyTest {
                 () -> open.window().session() != null && !slow.equals(open.window().session()));
 
         assertThat(open.session().cluster().clock().slowdown()).isEqualTo(1);
-        Await.until("the button is released", () -> !button.isSelected());
+        Await.until("the item is not checked", () -> !isChecked.getAsBoolean());
     }
 
     private void startFirstLesson() {

@@ -148,7 +148,7 @@ final class LessonFitsTest {
                             .filter(Node::isVisible)
                             .toList();
                 });
-        assertThat(buttons).extracting(Node::getId).contains("to-lessons", "present", "explore");
+        assertThat(buttons).extracting(Node::getId).containsExactly("to-lessons", "explore");
         assertThat(buttons)
                 .allSatisfy(button ->
                         assertThat(button.localToScene(button.getBoundsInLocal()).getMaxX())

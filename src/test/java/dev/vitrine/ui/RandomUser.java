@@ -335,12 +335,12 @@ final class RandomUser implements AutoCloseable {
     /// Lets *Auto* play for some frames, or not at all, and then goes on by hand to an answer.
     private void answerAfterAuto() {
         LessonModel model = open.window().lesson();
-        if (Fx.on(() -> shown("auto-play").isEmpty())) {
+        if (Fx.on(() -> Menus.wayTo(open.window().scene(), "auto-play").isEmpty())) {
             return;
         }
         double pace = random.nextInt(2);
         input("Auto at pace " + pace, () -> open.window().autoPlay().setPace(pace));
-        fire("auto-play");
+        input("choose auto-play", () -> Menus.item(open.window().scene(), "auto-play").fire());
         check();
         if (random.nextBoolean()) {
             fire("auto-play");

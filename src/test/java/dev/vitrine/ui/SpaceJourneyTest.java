@@ -38,12 +38,12 @@ final class SpaceJourneyTest {
             open.click("#leave-course");
             goesOnWithSpace(open);
 
-            ToggleButton slow = Fx.on(() -> (ToggleButton) open.node("#half-speed"));
-            for (int i = 0; i < TABS_MAX && !Fx.on(slow::isFocused); i++) {
+            ToggleButton words = Fx.on(() -> (ToggleButton) open.node("#show-words"));
+            for (int i = 0; i < TABS_MAX && !Fx.on(words::isFocused); i++) {
                 open.robot.type(KeyCode.TAB);
             }
             open.robot.type(KeyCode.SPACE);
-            Await.until("Space presses the button", slow::isSelected);
+            Await.until("Space presses the button", words::isSelected);
         }
     }
 

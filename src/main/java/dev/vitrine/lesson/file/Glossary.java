@@ -33,6 +33,8 @@ public final class Glossary {
 
     private static final String AFTER = "(?![\\p{L}\\p{N}_]|[.-][\\p{L}\\p{N}_])";
 
+    private static final Pattern NO_LETTER = Pattern.compile("\\P{L}+");
+
     private final Map<GlossaryTerm, GlossaryEntry> entries;
     private final Map<GlossaryTerm, List<String>> words;
     private final Map<String, GlossaryTerm> terms = new HashMap<>();
@@ -137,10 +139,13 @@ public final class Glossary {
     }
 
     /// Whether a person who types this looks for the term: it is the beginning of one of its words,
-    /// here or in English, or of one of its other names or settings.
+    /// here or in English, or of one of its other names or settings. Or it contains an error
+    /// message that the entry explains.
     public boolean isFound(GlossaryTerm term, String typed) {
 
-        return hasWord(term, typed) || namesAndSettings(term).anyMatch(name -> begins(name, typed));
+        return errorLength(term, typed) > 0
+                || hasWord(term, typed)
+                || namesAndSettings(term).anyMatch(name -> begins(name, typed));
     }
 
     /// The terms that a person who types this looks for. First come those that are called exactly
@@ -150,12 +155,41 @@ public final class Glossary {
         return terms().stream()
                 .filter(term -> isFound(term, typed))
                 .sorted(
-                        Comparator.comparing((GlossaryTerm term) -> !isCalled(term, typed.strip()))
+                        Comparator.comparingInt((GlossaryTerm term) -> -errorLength(term, typed))
+                                .thenComparing(term -> !isCalled(term, typed.strip()))
                                 .thenComparing(term -> !begins(name(term), typed))
                                 .thenComparing(term -> !hasWord(term, typed))
                                 .thenComparingInt(term ->
                                         hasWord(term, typed) ? 0 : entry(term).settings().size()))
                 .toList();
+    }
+
+    /// The text to search lessons for. For a pasted error message it is the name of the term that
+    /// explains the message.
+    public String subjectOf(String typed) {
+        return find(typed).stream()
+                .limit(1)
+                .filter(term -> errorLength(term, typed) > 0)
+                .map(this::name)
+                .findFirst()
+                .orElse(typed);
+    }
+
+    /// The length of the longest error message of a term in a text; 0 for none. Only letters count,
+    /// so that `NOT_ENOUGH_REPLICAS` is found in `NotEnoughReplicasException`.
+    private int errorLength(GlossaryTerm term, String typed) {
+        List<String> errors = entry(term).errors();
+        String text = errors.isEmpty() ? "" : letters(typed);
+        return errors.stream()
+                .map(Glossary::letters)
+                .filter(text::contains)
+                .mapToInt(String::length)
+                .max()
+                .orElse(0);
+    }
+
+    private static String letters(String text) {
+        return NO_LETTER.matcher(text).replaceAll("").toLowerCase(Locale.ROOT);
     }
 
     /// The other names of a term, and the names of its settings that have no entry of their own.

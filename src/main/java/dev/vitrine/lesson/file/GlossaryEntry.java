@@ -8,13 +8,15 @@ import java.util.Locale;
 /// @param meaning two sentences; empty if the term is not explained
 /// @param more further paragraphs
 /// @param otherNames by which people and other texts call it
+/// @param errors parts of the error messages that the entry explains
 /// @param lessons the ids of lessons and exercises that show it, but do not introduce it
 public record GlossaryEntry(
         String meaning,
         List<String> more,
         List<String> otherNames,
         List<Setting> settings,
-        List<String> lessons) {
+        List<String> lessons,
+        List<String> errors) {
     static final GlossaryEntry NONE = of("");
 
     /// Who has a setting.
@@ -40,6 +42,6 @@ public record GlossaryEntry(
     public record Setting(Owner owner, String name, String defaultValue) {}
 
     static GlossaryEntry of(String meaning) {
-        return new GlossaryEntry(meaning, List.of(), List.of(), List.of(), List.of());
+        return new GlossaryEntry(meaning, List.of(), List.of(), List.of(), List.of(), List.of());
     }
 }

@@ -40,12 +40,27 @@ record GlossaryFile(Map<String, Json.Field> fields) {
                                     field(each.word(), NAMES, "Each as name, or name=default."))
                             .toArray(Field[]::new));
 
+    private static final ObjectSchema ERROR =
+            object(
+                    "error",
+                    "an error message",
+                    required(
+                            "contains",
+                            NAMES,
+                            "Parts of the message that do not change. The entry shows the first"
+                                    + " one."),
+                    required("means", new Kind.Prose(), "What the message means, and what to do."));
+
     private static final ObjectSchema ENTRY =
             object(
                     "entry",
                     "an entry of the glossary",
                     required("meaning", new Kind.Prose(), "What the term means, in two sentences."),
                     field("more", PROSE, "Further paragraphs."),
+                    field(
+                            "errors",
+                            new Kind.Items(new Kind.Part(ERROR), 1, ITEMS_MAX),
+                            "Error messages that the entry explains."),
                     field("otherNames", PROSE, "What else it is called."),
                     field("settings", new Kind.Part(SETTINGS), "Its settings, by who has them."),
                     field("lessons", NAMES, "The ids of lessons and exercises that show it."));
@@ -88,12 +103,23 @@ record GlossaryFile(Map<String, Json.Field> fields) {
                         .flatMap(each -> each.texts("otherNames").stream())
                         .filter(distinctInAnyCase())
                         .toList();
+        List<String> errors =
+                there.parts(
+                        "errors",
+                        each ->
+                                "“"
+                                        + each.texts("contains").getFirst()
+                                        + "”: "
+                                        + each.text("means"));
         return new GlossaryEntry(
                 there.text("meaning"),
-                there.texts("more"),
+                Stream.concat(there.texts("more").stream(), errors.stream()).toList(),
                 names,
                 there.has("settings") ? settings(there.part("settings")) : List.of(),
-                there.texts("lessons").stream().map(Course::id).toList());
+                there.texts("lessons").stream().map(Course::id).toList(),
+                english.parts("errors", each -> each.texts("contains")).stream()
+                        .flatMap(List::stream)
+                        .toList());
     }
 
     private static Predicate<String> distinctInAnyCase() {

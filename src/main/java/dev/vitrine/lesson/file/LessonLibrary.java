@@ -178,7 +178,7 @@ public final class LessonLibrary {
     public Course course() {
         Path file = FileNames.find(folder, COURSE);
         if (!Files.isRegularFile(file)) {
-            return new Course("", "", List.of(), List.of());
+            return new Course("", "", List.of(), List.of(), List.of());
         }
         Json json = Json.parse(COURSE, LessonReader.textOf(file));
         return Course.read(COURSE, translation(file).of(LessonSchema.COURSE, json));

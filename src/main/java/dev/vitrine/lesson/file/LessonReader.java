@@ -170,7 +170,8 @@ public final class LessonReader {
                                 card(fields),
                                 fields.texts("learnt"),
                                 code(fields, folder),
-                                names));
+                                names,
+                                fields.isTrue("freePlay")));
         if (puzzle != null) {
             read = new PuzzleLessons(read).solved(puzzle.solutions().getFirst());
         }

@@ -533,6 +533,10 @@ public final class LessonSchema {
                             new Whole(1, MINUTES_MAX),
                             "How many minutes a student needs for the lesson."),
                     field(
+                            "freePlay",
+                            new Kind.Bool(),
+                            "The lesson opens in the window of free play, with all its menus."),
+                    field(
                             "practice",
                             new Text(),
                             "The id of an exercise that fits the lesson. The last page leads to"
@@ -643,6 +647,11 @@ public final class LessonSchema {
                             "parts",
                             new Items(new Part(COURSE_PART), 1, ITEMS_MAX),
                             "The parts of the course, in order."),
+                    field(
+                            "mainPath",
+                            new Items(new Kind.Text(), 1, QUESTIONS_MAX),
+                            "The ids of the lessons to take first. The list shows the others as"
+                                    + " further reading."),
                     field(
                             "questions",
                             new Items(new Part(COURSE_QUESTION), 1, QUESTIONS_MAX),

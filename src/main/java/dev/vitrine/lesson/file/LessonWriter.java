@@ -54,6 +54,7 @@ public final class LessonWriter {
         json.put("timings", lesson.timings().word());
         json.put("minutes", lesson.minutes());
         json.put("practice", lesson.wording().practice());
+        json.put("freePlay", lesson.wording().isFreePlay());
         if (lesson.knows() != null) {
             json.putAlways("knows", words(lesson.knows()));
         }

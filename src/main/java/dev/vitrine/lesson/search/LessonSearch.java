@@ -75,6 +75,7 @@ public final class LessonSearch {
                 lesson.isChallenge()
                         || lesson.isPuzzle()
                         || lesson.isExercise()
+                        || lesson.wording().isFreePlay()
                         || (lesson.diagnosis() == null
                                 && steps.stream()
                                         .anyMatch(step -> !step.guidance().repeat().isEmpty()));

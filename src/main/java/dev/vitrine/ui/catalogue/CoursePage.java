@@ -5,6 +5,7 @@ import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.lesson.GlossaryTerm;
 import dev.vitrine.lesson.file.AnswerSheet;
+import dev.vitrine.lesson.file.Course;
 import dev.vitrine.lesson.file.Glossary;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.lesson.search.SearchIndex;
@@ -356,7 +357,14 @@ public final class CoursePage extends BorderPane {
 
     private void describe(@Nullable LessonCard card) {
         about.setText(card == null ? "" : card.about());
-        details.setText(card == null ? "" : card.details());
+        Catalogue all = catalogue.getValue();
+        details.setText(
+                card == null
+                        ? ""
+                        : (all != null && all.isFurtherReading(card.entry())
+                                        ? say("further reading") + " · "
+                                        : "")
+                                + card.details());
     }
 
     private void focusCard() {
@@ -382,7 +390,8 @@ public final class CoursePage extends BorderPane {
             return;
         }
         List<Node> rows = new ArrayList<>(words());
-        questions.show(all, model.glossaryProperty().get(), header.search.getText());
+        String subject = model.glossaryProperty().get().subjectOf(header.search.getText());
+        questions.show(all, model.glossaryProperty().get(), subject);
         rows.add(questions);
         grids.clear();
         if (!isSearching()) {
@@ -392,19 +401,24 @@ public final class CoursePage extends BorderPane {
             if (!all.puzzles().isEmpty()) {
                 rows.add(new PuzzleRow(all.puzzles(), actions::start));
             }
-            all.parts()
-                    .forEach(part ->
-                            add(
-                                    rows,
-                                    part.title(),
-                                    part.about(),
-                                    part.lessons().stream().map(Entry::file).toList()));
+            Course.Section section = null;
+            for (Catalogue.Part part : all.parts()) {
+                if (part.section() != null
+                        && !part.section().equals(section)
+                        && !part.section().title().isEmpty()) {
+                    Node heading = heading(part.section().title(), part.section().about());
+                    heading.getStyleClass().add("v-section-heading");
+                    rows.add(heading);
+                }
+                section = part.section();
+                add(
+                        rows,
+                        part.title(),
+                        part.about(),
+                        part.lessons().stream().map(Entry::file).toList());
+            }
         } else if (index != null) {
-            add(
-                    rows,
-                    say("Lessons"),
-                    say("The best match comes first."),
-                    index.find(header.search.getText()));
+            add(rows, say("Lessons"), say("The best match comes first."), index.find(subject));
         }
         if (grids.isEmpty() && (index != null || !isSearching())) {
             String why =

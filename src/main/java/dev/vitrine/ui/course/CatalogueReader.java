@@ -36,15 +36,20 @@ record CatalogueReader(LessonLibrary from, Consumer<String> errors) {
         Map<String, Entry> left = new LinkedHashMap<>();
         from.files().forEach(file -> left.put(Catalogue.idOf(file), entry(from, terms, file)));
         List<Part> parts = new ArrayList<>();
-        for (Course.Part part : course(from)) {
-            List<Entry> lessons =
-                    part.lessons().stream().map(left::remove).filter(Objects::nonNull).toList();
-            add(parts, part.title(), Catalogue.about(part), lessons);
+        for (Course.Section section : sections(from)) {
+            for (Course.Part part : section.parts()) {
+                List<Entry> lessons =
+                        part.lessons().stream().map(left::remove).filter(Objects::nonNull).toList();
+                if (!lessons.isEmpty()) {
+                    parts.add(new Part(part.title(), Catalogue.about(part), lessons, section));
+                }
+            }
         }
         add(parts, say("More lessons"), "", List.copyOf(left.values()));
         if (from.courseId().isEmpty()) {
             LessonLibrary exercises = from.exercises();
-            List<Course.Part> about = course(exercises);
+            List<Course.Part> about =
+                    sections(exercises).stream().flatMap(each -> each.parts().stream()).toList();
             add(
                     parts,
                     about.isEmpty() ? say("Exercises") : about.getFirst().title(),
@@ -64,7 +69,7 @@ record CatalogueReader(LessonLibrary from, Consumer<String> errors) {
         return new Catalogue(title(), parts, questions(), plans());
     }
 
-    /// [#course] shows an error in its file.
+    /// [#sections] shows an error in its file.
     private List<CourseQuestion> questions() {
         try {
             return from.questions();
@@ -95,16 +100,16 @@ record CatalogueReader(LessonLibrary from, Consumer<String> errors) {
     }
 
     /// If the course file is invalid, its error is shown and the lessons are listed without parts.
-    private List<Course.Part> course(LessonLibrary of) {
+    private List<Course.Section> sections(LessonLibrary of) {
         try {
-            return of.course().parts();
+            return of.course().sections();
         } catch (LessonFileException e) {
             errors.accept(String.valueOf(e.getMessage()));
             return List.of();
         }
     }
 
-    /// [#course] shows an error in its file.
+    /// [#sections] shows an error in its file.
     private String title() {
         try {
             return from.title();

@@ -48,4 +48,9 @@ public sealed interface Mode {
         }
         return lesson.isChallenge() ? new Challenge(file, lesson) : new InLesson(file, lesson);
     }
+
+    /// Whether it is a lesson that opens in the window of free play.
+    default boolean isTaskInFreePlay() {
+        return this instanceof InLesson played && played.lesson().wording().isFreePlay();
+    }
 }

@@ -173,6 +173,16 @@ public final class GlossaryPanel extends VBox {
         return text(words, style, id, marks, model.references());
     }
 
+    /// A sentence of free play. Its terms are links, and its phrases have the colours of a model.
+    public LinkedText sentence(
+            String words,
+            String style,
+            String id,
+            List<Reference> phrases,
+            ReferenceModel colours) {
+        return text(words, style, id, new Marks(phrases, glossary().mentions(words)), colours);
+    }
+
     /// A list of terms, in which each is a link to this glossary.
     public LinkedText list(String words, String style, String id) {
         return text(

@@ -4,6 +4,7 @@ import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.lesson.Challenge;
 import dev.vitrine.ui.draw.AutoInputs;
+import dev.vitrine.ui.model.AutoModel;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Phase;
 import dev.vitrine.ui.model.LessonModel.Welcome;
@@ -12,18 +13,22 @@ import dev.vitrine.ui.theme.Styles;
 import javafx.beans.Observable;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanProperty;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.control.CheckMenuItem;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 
+import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /// The line above the stage: the way to the lessons, the progress, and the way to explore.
 final class LessonHeader extends HBox {
@@ -33,16 +38,14 @@ final class LessonHeader extends HBox {
     private final Button lessons = new Button();
     private final Label title = new Label();
     private final StepBars progress;
-    private final ToggleButton halfSpeed = new ToggleButton();
+    private final LessonView.Actions actions;
     private final ToggleButton auto = new ToggleButton();
-    private final ToggleButton checks = new ToggleButton();
+    private final BooleanProperty checks = new SimpleBooleanProperty(this, "checks");
     private final ToggleButton words = new ToggleButton();
     private final Button hint = new Button();
     private final Button startOver = new Button();
     private final Button skip = new Button();
-    private final Button edit = new Button();
-    private final BooleanSupplier canEdit;
-    private final Button present = new Button();
+
     private final Button explore = new Button();
     private final MenuButton language = new MenuButton();
     private final MenuButton look = new MenuButton();
@@ -51,6 +54,7 @@ final class LessonHeader extends HBox {
 
     LessonHeader(LessonModel model, LessonView.Actions actions) {
         this.model = model;
+        this.actions = actions;
         progress = new StepBars(model, actions);
         getStyleClass().add(LessonStyles.HEADER);
         // More bars leave less room for the title.
@@ -59,14 +63,12 @@ final class LessonHeader extends HBox {
         HBox.setHgrow(progress, Priority.ALWAYS);
         lessons.setId("to-lessons");
         lessons.setOnAction(event -> actions.showLessons());
-        halfSpeed.setId("half-speed");
-        halfSpeed.selectedProperty().bindBidirectional(model.halfSpeedProperty());
-        halfSpeed.setOnAction(event -> actions.setHalfSpeed(halfSpeed.isSelected()));
+
         auto.setId("auto-play");
-        model.auto().stateProperty().subscribe(_ -> auto.setSelected(model.auto().isPlaying()));
+
         auto.setOnAction(_ -> model.auto().toggle());
-        AutoInputs.exempt(auto, present);
-        checks.setId("show-checks");
+        AutoInputs.exempt(auto);
+        look.setId("lesson-more");
         words.setId("show-words");
         hint.setId("hint");
         hint.setOnAction(_ -> {
@@ -80,21 +82,17 @@ final class LessonHeader extends HBox {
         skip.setOnAction(_ -> actions.startNext());
         startOver.setId("start-over");
         startOver.setOnAction(event -> actions.goTo(1, 1));
-        canEdit = actions::canEdit;
-        edit.setId("to-editor");
-        edit.setOnAction(event -> actions.edit());
-        present.setId("present");
-        present.setOnAction(event -> actions.present());
+
         language.setId("language");
         explore.setId("explore");
         explore.setOnAction(event -> actions.explore());
         getChildren()
                 .addAll(
-                        lessons, title, progress, gap, hint, startOver, skip, auto, halfSpeed,
-                        checks, words, edit, present, language, explore, look);
+                        lessons, title, progress, gap, hint, startOver, skip, auto, words, language,
+                        explore, look);
         getChildren().add(getChildren().indexOf(hint), new CaseControls(model, actions));
         explore.disableProperty().bind(model.diagnosis().hiddenProperty());
-        checks.disableProperty().bind(model.diagnosis().hiddenProperty());
+
         for (Node each : getChildren()) {
             boolean shrinks = each.equals(title) || each.equals(gap) || each.equals(progress);
             if (!shrinks && each instanceof Region region) {
@@ -106,6 +104,7 @@ final class LessonHeader extends HBox {
                         model.languageProperty(),
                         model.phaseProperty(),
                         model.titleProperty(),
+                        model.auto().stateProperty(),
                         model.lessonProperty(),
                         model.welcomeProperty(),
                         model.challenge().lessonProperty(),
@@ -116,7 +115,7 @@ final class LessonHeader extends HBox {
         arrange();
     }
 
-    /// A narrow header leaves out what is for teachers, the speed and the steps.
+    /// A narrow header leaves out the steps.
     void setNarrow(boolean isNarrow) {
         this.isNarrow = isNarrow;
         arrange();
@@ -131,9 +130,58 @@ final class LessonHeader extends HBox {
         return look;
     }
 
+    /// The items of the menu *More* that belong to the lesson. A beginner needs none of them.
+    List<MenuItem> menuItems() {
+        List<MenuItem> items = new ArrayList<>();
+        if (model.welcomeProperty().get() == null) {
+            boolean isTask = model.challenge().challenge() != null || model.puzzle().isShown();
+            if (!auto.isVisible()) {
+                items.add(
+                        item(
+                                "auto-play",
+                                say("Let the lesson play by itself (Auto)"),
+                                model.auto()::toggle));
+            }
+            if (!isTask && model.diagnosis().played() == null) {
+                items.add(
+                        toggle(
+                                "half-speed",
+                                say("½ speed"),
+                                model.halfSpeedProperty().get(),
+                                isOn -> {
+                                    model.halfSpeedProperty().set(isOn);
+                                    actions.setHalfSpeed(isOn);
+                                }));
+            }
+            if (!isTask && model.phaseProperty().get() != Phase.IDLE) {
+                items.add(toggle("show-checks", say("Checks"), checks.get(), checks::set));
+                items.getLast().setDisable(model.diagnosis().hiddenProperty().get());
+            }
+        }
+        if (actions.canEdit()) {
+            items.add(item("to-editor", say("Edit this lesson"), actions::edit));
+        }
+        return items;
+    }
+
+    private static MenuItem item(String id, String text, Runnable action) {
+        MenuItem item = new MenuItem(text);
+        item.setId(id);
+        item.setOnAction(_ -> action.run());
+        return item;
+    }
+
+    private static MenuItem toggle(String id, String text, boolean isOn, Consumer<Boolean> change) {
+        CheckMenuItem item = new CheckMenuItem(text);
+        item.setId(id);
+        item.setSelected(isOn);
+        item.setOnAction(_ -> change.accept(!isOn));
+        return item;
+    }
+
     /// Whether the student wants to see the facts of each step.
     ReadOnlyBooleanProperty checksProperty() {
-        return checks.selectedProperty();
+        return checks;
     }
 
     /// Whether the glossary is shown.
@@ -149,20 +197,17 @@ final class LessonHeader extends HBox {
         lessons.setVisible(welcome == null || welcome.lessons() > 0);
         title.setText(model.titleProperty().get());
         title.setTooltip(new Tooltip(title.getText()));
-        halfSpeed.setText(say("½ speed"));
+        look.setText(isNarrow ? "" : say("More"));
+        auto.setSelected(model.auto().isPlaying());
         auto.setText(say("Auto"));
         auto.setTooltip(
                 new Tooltip(
                         say(
                                 "Let the lesson play by itself. Any input pauses it. The steps that"
                                         + " Auto plays are not stored as your work.")));
-        show(auto, welcome == null && (!isNarrow || auto.isSelected()));
-        checks.setText(say("Checks"));
+        show(auto, model.auto().stateProperty().get() != AutoModel.State.OFF);
         words.setText(say("Words"));
-        edit.setText(say("Edit"));
-        show(edit, !isNarrow && canEdit.getAsBoolean());
-        present.setText(say("Present"));
-        show(present, welcome == null && !isNarrow && !model.puzzle().isShown());
+
         show(progress, !isNarrow);
         // The bars have all free room, so that their area does not depend on their number.
         HBox.setHgrow(gap, isNarrow ? Priority.ALWAYS : Priority.NEVER);
@@ -185,14 +230,8 @@ final class LessonHeader extends HBox {
         show(hint, !hint.getText().isEmpty() && !model.puzzle().isWon());
         show(startOver, isTask);
         show(skip, isPuzzle && !isNarrow);
-        show(
-                checks,
-                model.phaseProperty().get() != Phase.IDLE
-                        && welcome == null
-                        && !isTask
-                        && !isNarrow);
         boolean isPlain = welcome == null && !isTask && model.diagnosis().played() == null;
-        show(halfSpeed, isPlain && !isNarrow);
+
         show(title, isPlain || !isNarrow);
         show(words, isPlain || !isNarrow);
         show(explore, !isTask || !isNarrow);

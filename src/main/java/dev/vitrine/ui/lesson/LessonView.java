@@ -32,6 +32,7 @@ import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
@@ -457,6 +458,11 @@ public final class LessonView extends BorderPane {
     /// The menu for appearance and help.
     public MenuButton look() {
         return header.look();
+    }
+
+    /// The items of that menu that belong to the lesson.
+    public List<MenuItem> menuItems() {
+        return header.menuItems();
     }
 
     /// Shows another picture of the cluster; null for none.

@@ -6,6 +6,8 @@ import dev.vitrine.lesson.file.Course;
 import dev.vitrine.lesson.file.CourseQuestion;
 import dev.vitrine.lesson.file.LessonLibrary;
 
+import org.jspecify.annotations.Nullable;
+
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +35,21 @@ public record Catalogue(
     }
 
     /// @param about what the student can do afterwards; may be empty
-    public record Part(String title, String about, List<Entry> lessons) {}
+    /// @param section null for a part that is not in the file of the course
+    public record Part(
+            String title, String about, List<Entry> lessons, Course.@Nullable Section section) {
+        public Part(String title, String about, List<Entry> lessons) {
+            this(title, about, lessons, null);
+        }
+    }
+
+    public boolean isFurtherReading(Entry lesson) {
+        return parts.stream()
+                .anyMatch(part ->
+                        part.section != null
+                                && part.section.isFurtherReading()
+                                && part.lessons.contains(lesson));
+    }
 
     /// @param file the lesson's file
     /// @param level as its file says: `first steps`, `basics`, `advanced`
@@ -235,7 +251,8 @@ public record Catalogue(
                                                         lesson.file().equals(file)
                                                                 ? lesson.with(progress)
                                                                 : lesson)
-                                                .toList()))
+                                                .toList(),
+                                        part.section()))
                         .toList(),
                 questions,
                 plans);

@@ -112,13 +112,17 @@ final class CourseIndex {
     private void parts(Html html, boolean hasPictures) {
         Map<String, Lesson> left = new LinkedHashMap<>();
         site.lessons().forEach(each -> left.put(each.id(), each));
-        for (Course.Part part : library.course().parts()) {
-            cards(
-                    html,
-                    part.title(),
-                    Catalogue.about(part),
-                    part.lessons().stream().map(left::remove).filter(Objects::nonNull).toList(),
-                    hasPictures);
+        for (Course.Section section : library.course().sections()) {
+            for (Course.Part part : section.parts()) {
+                cards(
+                        html,
+                        section.isFurtherReading()
+                                ? section.title() + ": " + part.title()
+                                : part.title(),
+                        Catalogue.about(part),
+                        part.lessons().stream().map(left::remove).filter(Objects::nonNull).toList(),
+                        hasPictures);
+            }
         }
         cards(html, say("More lessons"), "", left.values(), hasPictures);
     }

@@ -41,6 +41,7 @@ final class CodeClaims {
             case "same-key" -> keysChooseThePartitionsOfJava();
             case "four-cooks" -> oneMoreCookIsIdleUntilAnotherLeaves();
             case "commit-before-or-after" -> crashBeforeTheCommitRepeats();
+            case "poll-loop" -> bakesAndCommits();
             case "no-records" -> beginsAtTheOldestOnlyWithoutACommit();
             case "connecting" -> findsTheLeadersWithoutTheFirstBroker();
             case "bad-record" -> copiesUnreadableOrders();
@@ -520,5 +521,10 @@ final class CodeClaims {
         assertThat(cluster.records("dinners", 0, before, READ_UNCOMMITTED))
                 .extracting(ConsumerRecord::key)
                 .containsExactly("1", "1", "2", "3");
+    }
+
+    private void bakesAndCommits() throws Exception {
+        assertThat(code.start().awaitLines(3, "baked .*")).hasSize(3);
+        cluster.await("the commit", () -> cluster.committed("my-bakery", "cakes", 0) == 3);
     }
 }

@@ -110,10 +110,13 @@ final class LessonProgramsTest {
     }
 
     /// The problems of the programs themselves. Two of them really get fenced in their checks.
+    /// Those of `lost-answer` store a duplicate on purpose.
     private static List<String> warnings(Snapshot now, CodeExample example) {
         boolean fences = example.file().matches("programs/(fenced-producer|exactly-once)/.*");
+        boolean storesTwice = example.file().startsWith("programs/lost-answer/");
         return Findings.of(now).all().stream()
                 .filter(each -> each.isProblem() && !(fences && each.kind() == Finding.Kind.FENCED))
+                .filter(each -> !(storesTwice && each.kind() == Finding.Kind.STORED_TWICE))
                 .filter(each ->
                         each.about() instanceof Subject.OfClient(String name)
                                 && !now.usage().isInApp(name))

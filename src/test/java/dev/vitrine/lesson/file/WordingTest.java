@@ -24,7 +24,7 @@ final class WordingTest {
             {
               "title": "Own", "subtitle": "Offsets", "summary": "A shop.", "practice": "send-orders",
               "card": { "step": "1.1", "words": "a shop" },
-              "learnt": ["Offsets begin at 0."],
+              "learnt": ["Offsets begin at 0."], "freePlay": true,
               "topology": {
                 "topics": [{ "name": "orders" }],
                 "producers": [{ "name": "shop", "topic": "orders" }]
@@ -56,7 +56,8 @@ final class WordingTest {
                                 new Wording.Card("1.1", "a shop"),
                                 List.of("Offsets begin at 0."),
                                 CodePage.NONE,
-                                ShownNames.NONE));
+                                ShownNames.NONE,
+                                true));
     }
 
     @Test
