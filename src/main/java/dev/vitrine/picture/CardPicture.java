@@ -39,23 +39,23 @@ import dev.vitrine.picture.shapes.TextStyle;
 import java.util.Comparator;
 import java.util.List;
 
-/// A moment of a lesson in a very small picture: producers, a card for each broker with its logs,
-/// consumers, and a few words. It shows the topics that have records, as far as they fit.
+/// A thumbnail of one moment of a lesson: producers, a card for each broker with its logs,
+/// consumers, and a caption. It shows the topics that have records, as far as they fit.
 ///
-/// @param needs of the step that it shows
-/// @param words below the picture; may be empty
+/// @param needs of the step that the thumbnail shows
+/// @param words the caption below the picture; may be empty
 public record CardPicture(Snapshot snapshot, RecordContents contents, StepNeeds needs, String words)
         implements DrawingSource {
     private static final double WORDS_HEIGHT = DrawingBuilder.PILL_HEIGHT + 4;
     private static final double ICON_PITCH = 20;
     private static final double POLE = 2;
 
-    /// The share of its colour that an empty log has.
+    /// The fraction of the partition's colour in the fill of an empty log.
     private static final double EMPTY_LOG = 0.16;
 
     private static final double CONTROLLER = 9;
 
-    /// The places for records in a log that is still short.
+    /// The minimum number of cells for which a short log is laid out.
     private static final int PLACES_MIN = 3;
 
     private static final int ROWS_MAX = 6;
@@ -64,7 +64,7 @@ public record CardPicture(Snapshot snapshot, RecordContents contents, StepNeeds 
     private static final double PADDING = 4;
     private static final double RADIUS = 6;
 
-    /// A cell needs this much for a short name.
+    /// The minimum pitch, in pixels, of a cell that shows a short record name.
     private static final double NAMED_PITCH = 36;
 
     private static final double NAMED_HEIGHT = 18;
@@ -115,7 +115,7 @@ public record CardPicture(Snapshot snapshot, RecordContents contents, StepNeeds 
         return partition.logs().stream().mapToLong(ReplicaView::logEndOffset).max().orElse(0);
     }
 
-    /// The rows of each broker that has some.
+    /// The rows of each broker's card. A broker without rows has no card.
     private List<List<Row>> cards() {
         List<PartitionView> partitions = partitions();
         return snapshot.nodes().stream()
@@ -161,7 +161,8 @@ public record CardPicture(Snapshot snapshot, RecordContents contents, StepNeeds 
         return drawing.drawing(input.width(), input.height());
     }
 
-    /// Red if a broker is down, and yellow if a log is behind or a client is gone.
+    /// The colour of the caption: red if a node is down, yellow if a log is behind or a client is
+    /// gone.
     private Colour colour() {
         if (snapshot.nodes().stream().anyMatch(node -> !node.isUp())) {
             return Colour.DANGER_TEXT;
@@ -194,8 +195,8 @@ public record CardPicture(Snapshot snapshot, RecordContents contents, StepNeeds 
         }
     }
 
-    /// A dot for each controller that is no broker, if one of them is down and there is room beside
-    /// the words.
+    /// Draws a dot for each controller that is not a broker, if one of them is down and the dots
+    /// fit beside the caption.
     private void controllers(DrawingBuilder drawing, Box pill) {
         List<NodeView> all = snapshot.nodes().stream().filter(node -> !node.broker()).toList();
         if (all.stream().allMatch(NodeView::isUp)
@@ -309,7 +310,8 @@ public record CardPicture(Snapshot snapshot, RecordContents contents, StepNeeds 
                 .allMatch(record -> record == null || record.timestampMs() >= 0);
     }
 
-    /// Records have their names if the logs are short. Otherwise they are squares.
+    /// The distance between cells, in pixels. Cells are wide enough for record names if the logs
+    /// are short. Otherwise they are squares.
     private static double pitch(double width, double height, long longest, boolean hasNames) {
         double room = width + Detail.NAMED.gap();
         int named = (int) (room / NAMED_PITCH);
@@ -321,7 +323,7 @@ public record CardPicture(Snapshot snapshot, RecordContents contents, StepNeeds 
         return Math.max(Math.min(square, fitting), Detail.SQUARE.pitchMin() + 1);
     }
 
-    /// @return its background
+    /// Draws a broker's card and returns its background.
     private static Paint card(DrawingBuilder drawing, NodeView node, Box box) {
         Paint ground = Paint.of(node.isUp() ? Colour.CARD : Colour.DEAD_CARD);
         Paint edge = Paint.of(node.isUp() ? Colour.CARD_BORDER : Colour.DEAD_BORDER);

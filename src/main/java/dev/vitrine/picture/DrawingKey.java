@@ -26,8 +26,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
-/// What a drawing of the stage depends on, except the time. While two keys are equal and little
-/// time has passed, the drawing can be reused.
+/// The cache key of a stage drawing: all its inputs except the time. The drawing can be reused
+/// while two keys are equal and little time has passed.
 ///
 /// @param parts of the snapshot; unchanged parts are the same objects, so comparing is cheap
 /// @param requests of the snapshot; they change more often than its other parts
@@ -43,13 +43,14 @@ record DrawingKey(
         Palette palette,
         @Nullable ZoomLevel chosen,
         Locale language) {
-    /// Ages in tips are in seconds.
+    /// How long a drawing stays valid at rest. Tooltips show ages in whole seconds.
     private static final long RESTING_MS = 1_000;
 
-    /// Ages on cards are in tenths of a second. Ghosts and stale badges disappear after a while.
+    /// How long a drawing stays valid while it changes with time. Cards show ages in tenths of a
+    /// second, and ghosts and stale badges expire.
     private static final long AGEING_MS = 100;
 
-    /// How long a matrix is reused while only numbers change that it does not show.
+    /// How long a matrix drawing is reused while only values change that the matrix does not show.
     static final long GLANCE_MS = 100;
 
     static DrawingKey of(DrawingInput input, @Nullable ZoomLevel chosen) {
@@ -73,8 +74,8 @@ record DrawingKey(
                 now.sampled());
     }
 
-    /// The parts without what changes with each heartbeat, fetch and commit: counts of requests,
-    /// the history of a lag, and the logs of Kafka's own topics.
+    /// The parts of the snapshot, without the values that change with each heartbeat, fetch and
+    /// commit: request counts, the lag history, and the logs of internal topics.
     static List<Object> news(Snapshot now) {
         List<Object> news = new ArrayList<>();
         news.add(parts(now.with(List.of(), List.of(), List.of())));
@@ -119,7 +120,8 @@ record DrawingKey(
         return news;
     }
 
-    /// What a matrix shows: nodes, clients, groups and the state of the replicas.
+    /// A key with only the values that a matrix shows: nodes, clients, groups and the state of the
+    /// replicas.
     static DrawingKey atAGlance(DrawingInput input, @Nullable ZoomLevel chosen) {
         Snapshot now = input.snapshot();
         List<Object> parts = new ArrayList<>();
@@ -193,7 +195,7 @@ record DrawingKey(
         return textsFreshMs(input);
     }
 
-    /// The same for what does not move.
+    /// How long the texts and other static parts of a drawing stay valid when nothing happens.
     static long textsFreshMs(DrawingInput input) {
         Snapshot now = input.snapshot();
         boolean ages =

@@ -10,23 +10,24 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/// Remembers what the stage was last laid out for, and decides how long that layout can be reused.
-/// Drawing only what moves is much cheaper than a new layout.
+/// Remembers the inputs of the stage's last layout, and decides how long that layout can be reused.
+/// Drawing only the moving shapes is much cheaper than a new layout.
 final class LastDrawing {
-    /// How often texts are drawn again while requests move, in the pulse's time.
+    /// The minimum interval between layouts while requests move, in the pulse's time.
     private static final long READ_MS = 40;
 
-    /// The same in free play, where numbers change all the time.
+    /// The minimum interval between layouts in free play, where numbers change all the time.
     private static final long FREE_READ_MS = 100;
 
-    /// The same while records come too fast to follow. All logs change in each frame then, and the
-    /// brokers need the processor.
+    /// The minimum interval between layouts while records come too fast to follow. All logs then
+    /// change in each frame, and the brokers need the CPU.
     private static final long LOADED_READ_MS = 250;
 
-    /// The same while no record arrives, and no node changes.
+    /// The interval between layouts while no record arrives and no node changes.
     private static final long BETWEEN_ARRIVALS_MS = 250;
 
-    /// The same while the cluster's time stands still. The ledger can change without an event.
+    /// The maximum interval between layouts while the cluster's time stands still. The ledger can
+    /// change without an event.
     private static final long STANDING_MS_MAX = 2_000;
 
     private @Nullable DrawingKey seen;
@@ -43,13 +44,13 @@ final class LastDrawing {
     /// When the cluster or its time last differed from the drawing before.
     private long changedAtFrameMs;
 
-    /// The next drawing needs a new layout.
+    /// Invalidates the layout, so that the next drawing computes a new one.
     void forget() {
         seen = null;
         glance = null;
     }
 
-    /// The stage has been laid out.
+    /// Stores the inputs of a layout that has just been computed.
     void remember(
             DrawingKey key,
             DrawingInput input,
@@ -85,7 +86,7 @@ final class LastDrawing {
                         && glance.equals(DrawingKey.atAGlance(input, now.chosen())));
     }
 
-    /// Whether only what moves needs to be drawn again.
+    /// Whether the last layout can be reused, so that only the moving shapes need a redraw.
     boolean isReadable(
             DrawingKey now,
             DrawingInput input,
@@ -112,13 +113,14 @@ final class LastDrawing {
                 : age < DrawingKey.textsFreshMs(input);
     }
 
-    /// Whether a new layout of free play should wait.
+    /// Whether the last layout is so recent that free play should postpone the next one.
     private boolean isRecent(DrawingInput input) {
         return !input.isStill()
                 && input.frameMs() - atFrameMs < (isUnderLoad ? LOADED_READ_MS : FREE_READ_MS);
     }
 
-    /// Whether records that have just been read can wait for the layout that an arrival brings.
+    /// Whether newly loaded record contents can wait for the next layout, because the last layout
+    /// is recent or a transfer will arrive.
     boolean mayPostponeRecords(DrawingInput input) {
         return isRecent(input) || (!input.isStill() && !transfers.isEmpty());
     }
@@ -133,7 +135,7 @@ final class LastDrawing {
         return !news.equals(DrawingKey.news(input.snapshot()));
     }
 
-    /// Whether it shows the same state, apart from requests.
+    /// Whether the last layout shows the same state as the key, apart from requests.
     private boolean hasPartsOf(DrawingKey now) {
         return seen != null && now.parts().equals(seen.parts());
     }

@@ -78,7 +78,8 @@ public final class StageLayout implements DrawingSource {
     /// The height of a plain card of a client.
     private static final double BAND_MIN = 60;
 
-    /// From this width on, a row of free play has its producer and its consumer beside it.
+    /// The minimum stage width at which a row of free play has its producer and its consumer beside
+    /// it.
     private static final double WHOLE_ROWS_FROM = 620;
 
     private final RecordFlow flow = new RecordFlow();
@@ -104,7 +105,7 @@ public final class StageLayout implements DrawingSource {
     private boolean isFrozen;
     private boolean showsAllDetails;
 
-    /// The thing under the pointer or with the keyboard's focus; null for none.
+    /// The subject under the pointer or with the keyboard focus; null for none.
     private @Nullable Subject pointedAt;
 
     /// The phase of the episode that is played; null for none.
@@ -135,7 +136,7 @@ public final class StageLayout implements DrawingSource {
     /// The selection of the newest layout. The grid scrolls to a new one.
     private @Nullable Subject laidOutSelection;
 
-    /// See [ViewState#keptHues]. The stage of a lesson fills it.
+    /// See [ViewState#keptHues]. Only the stage of a lesson fills this map.
     private Map<String, List<Integer>> hues = new LinkedHashMap<>();
 
     /// Whether two states differ in more than heartbeats, fetches and the time.
@@ -158,7 +159,9 @@ public final class StageLayout implements DrawingSource {
         return chosen;
     }
 
-    /// @param level null for the closest one at which everything fits
+    /// Sets the zoom level.
+    ///
+    /// @param level null for the closest level at which everything fits
     public void choose(@Nullable ZoomLevel level) {
         chosen = level;
     }
@@ -205,7 +208,7 @@ public final class StageLayout implements DrawingSource {
                 || (isExplored() && element.subject() != null);
     }
 
-    /// Delays the picture, so that each effect follows its cause.
+    /// The record flow, which delays the picture so that each effect follows its cause.
     public RecordFlow flow() {
         return flow;
     }
@@ -221,22 +224,23 @@ public final class StageLayout implements DrawingSource {
         last.forget();
     }
 
-    /// The caller redraws the stage.
+    /// The caller must redraw the stage.
     public void setOptions(StageOptions options) {
         this.options = options;
         pulsingEndMs = OptionalLong.empty();
         last.forget();
     }
 
-    /// The caller redraws the stage.
+    /// The caller must redraw the stage.
     ///
-    /// @param needs of the step of a lesson; null to show everything
+    /// @param needs of the lesson's step; null to show everything
     public void setNeeds(@Nullable StepNeeds needs) {
         this.needs = needs;
         last.forget();
     }
 
-    /// A broker that fails does so at once, whatever is on its way to it.
+    /// Sets the episode phase to show. A broker's failure is shown at once, without waiting for
+    /// transfers on their way to that broker.
     ///
     /// @param next null between two episodes
     /// @return whether the caller must redraw the stage
@@ -256,7 +260,7 @@ public final class StageLayout implements DrawingSource {
         return !Objects.equals(next, before);
     }
 
-    /// Takes the options and the needs of the stage beside this one.
+    /// Copies the options, needs and display flags of the stage beside this one.
     public void followOptions(StageLayout other) {
         if (!options.equals(other.options) || !Objects.equals(needs, other.needs)) {
             setOptions(other.options);
@@ -299,19 +303,19 @@ public final class StageLayout implements DrawingSource {
         return drawnSnapshot;
     }
 
-    /// @param isFrozen whether the pulse's time stands still. A movement would never end then, so a
-    ///   new layout is shown at once
+    /// @param isFrozen whether the pulse's time stands still. An animation would never end then, so
+    ///   a new layout is shown at once
     public void setFrozen(boolean isFrozen) {
         this.isFrozen = isFrozen;
         motion.setOff(isFrozen);
     }
 
-    /// @param received what the consumers of a lesson received
+    /// @param received the records that the consumers of a lesson received
     public void setReceived(ReceivedRecords received) {
         this.received = received;
     }
 
-    /// The caller redraws the stage.
+    /// The caller must redraw the stage.
     ///
     /// @param isNarrow whether producers are above the brokers, and consumers below
     public void setNarrow(boolean isNarrow) {
@@ -325,15 +329,16 @@ public final class StageLayout implements DrawingSource {
         return isNarrow;
     }
 
-    /// The caller redraws the stage.
+    /// The caller must redraw the stage.
     ///
-    /// @param all whether each thing shows its details, also at rest
+    /// @param all whether every subject shows its details, also at rest
     public void showDetails(boolean all) {
         showsAllDetails = all;
         last.forget();
     }
 
-    /// Brokers and clients have further buttons while the pointer is on them.
+    /// Tracks the subject under the pointer, because brokers and clients show more buttons on
+    /// hover.
     @Override
     public boolean hovered(@Nullable DrawnElement element) {
         Subject now = element == null || !isExplored() ? null : ownerOf(element);
@@ -355,7 +360,7 @@ public final class StageLayout implements DrawingSource {
                 : element.subject();
     }
 
-    /// The colour in which a sentence names a thing of the newest drawing.
+    /// The colour in which a sentence names a subject of the newest drawing.
     public Colour colourOf(Subject thing) {
         return rested == null ? Colour.TEXT : rested.scene().colourOf(thing);
     }
@@ -405,7 +410,7 @@ public final class StageLayout implements DrawingSource {
                         brokers, NumberFormats.grouped(counts.underReplicated()));
     }
 
-    /// Describes a second stage, which nobody has zoomed or scrolled.
+    /// Describes a fresh copy of the stage, without the user's zoom and scroll position.
     @Override
     public String description(DrawingInput input) {
         StageLayout whole = new StageLayout();
@@ -542,7 +547,8 @@ public final class StageLayout implements DrawingSource {
         return motion.movesLanes() ? List.of() : flow.transfers();
     }
 
-    /// The picture that replaces the brokers, if the step wants one.
+    /// The chart that replaces the brokers, if the step asks for one: a stream program, or groups
+    /// side by side.
     private Optional<Drawing> chart(StageScene scene, DrawingInput input, TextMeasure measure) {
         return StreamsPicture.wanted(options, input.snapshot())
                 .map(program -> new StreamsPicture(program, input, scene, contents, measure).draw())
@@ -642,7 +648,8 @@ public final class StageLayout implements DrawingSource {
         return grid.draw(input, received, measure);
     }
 
-    /// The partitions that the grid scrolls to: those of a new selection, or what a text refers to.
+    /// The partitions that the grid scrolls to: those of a new selection, or those that the step's
+    /// text refers to.
     private List<TopicPartition> wanted(StageScene scene, DrawingInput input) {
         return options.isLesson()
                 ? new ReferencedRows(scene).ofStep()
@@ -673,7 +680,8 @@ public final class StageLayout implements DrawingSource {
         return !options.turn().isEmpty() && frameMs < pulsingEndMs.orElse(Long.MAX_VALUE);
     }
 
-    /// How much a lesson's stage of this size shows. Only the order of the numbers means something.
+    /// Ranks how much detail a lesson's stage of this size shows; higher is more. Only the order of
+    /// the values has a meaning.
     public int detail(Snapshot snapshot, double width, double height, TextMeasure measure) {
         StageScene scene = scene(snapshot, snapshot.atMs(), true, null);
         if (scene.brokers().isEmpty() || scene.chapterNeeds().picture() == Lesson.Picture.TOPICS) {

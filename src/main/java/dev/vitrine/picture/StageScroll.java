@@ -22,7 +22,7 @@ final class StageScroll {
     private final Map<TopicPartition, Long> logs = new LinkedHashMap<>();
     private final Runnable onChange;
 
-    /// The wheel moves the first row by fractions.
+    /// Fractional, because the mouse wheel scrolls by parts of a row.
     private double firstRow;
 
     /// @param onChange runs when the user has scrolled
@@ -40,7 +40,7 @@ final class StageScroll {
         return new LinkedHashMap<>(logs);
     }
 
-    /// Takes the first row that a layout has chosen.
+    /// Adopts the first row that the layout has chosen.
     void follow(GridFrame frame) {
         if (frame.first() != firstRow()) {
             firstRow = frame.first();
@@ -69,6 +69,8 @@ final class StageScroll {
         onChange.run();
     }
 
+    /// Scrolls the grid's rows, or the log under the mouse.
+    ///
     /// @param hasMoreRows whether the drawing is a grid with more rows than fit
     /// @return whether the gesture had something to scroll
     boolean move(Gesture gesture, Drawing drawn, boolean hasMoreRows) {
@@ -91,7 +93,7 @@ final class StageScroll {
         return true;
     }
 
-    /// The wheel presses an arrow of the row under the mouse.
+    /// Turns wheel movement into presses of a scroll arrow in the row under the mouse.
     private boolean scrollLog(Drawing drawn, double y, double pixels) {
         for (DrawnElement each : drawn.elements()) {
             if (each.value() instanceof GridButton.ScrollLog arrow

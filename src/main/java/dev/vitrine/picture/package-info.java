@@ -1,11 +1,11 @@
-/// Turns a snapshot into shapes, without JavaFX. [StageLayout] is the entry.
+/// Turns a snapshot into shapes, without JavaFX. [StageLayout] is the entry point.
 ///
-/// 1. `shapes` and `words`: what each picture consists of
-/// 2. `scene`: what is on the stage, without pixels
+/// 1. `shapes` and `words`: the drawing primitives and texts of all pictures
+/// 2. `scene`: the content of the stage, without positions
 /// 3. `logs`: the cells of one replica
-/// 4. `signs`: rules say what is true and worth saying, and marks draw it at a log
-/// 5. `frames`: the grid, the cards and the topics give everything its box
-/// 6. `motion`: what travels over the picture that rests, and the phases of episodes
+/// 4. `signs`: rules choose the notes to show, and marks draw signs at a log
+/// 5. `frames`: the three layouts (grid, cards and topics), which compute all bounds
+/// 6. `motion`: the animations above the static picture, and the phases of episodes
 ///
 /// `sides` compares two clusters. Decision 0021 explains the grid.
 package dev.vitrine.picture;

@@ -24,8 +24,8 @@ import dev.vitrine.picture.signs.marks.OffsetPlaces;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Draws a question on top of the stage: a dashed ring on each place that the student can click,
-/// and then the student's answer beside the right one.
+/// Draws a question on top of the stage: a dashed ring on each spot that the student can click, and
+/// then the student's answer beside the right one.
 public final class AnswerMarks {
     private static final double RADIUS = 6;
     private static final double OFFERED_WIDTH = 1.5;
@@ -36,7 +36,7 @@ public final class AnswerMarks {
     private final DrawingBuilder drawing;
     private final Callout callout;
 
-    /// The layer below the cards. Words on the edge of a broker's card stay in front of its ring.
+    /// The layer below the cards. Labels on the edge of a broker's card stay in front of its ring.
     private final DrawingBuilder below;
 
     private AnswerMarks(Drawing stage, Callout callout, DrawingBuilder below) {
@@ -46,14 +46,14 @@ public final class AnswerMarks {
         this.callout = callout;
     }
 
-    /// @param stage what is drawn so far
+    /// @param stage the drawing so far
     static void draw(Callout callout, DrawingBuilder below, Drawing stage, StageAnswers answers) {
         AnswerMarks marks = new AnswerMarks(stage, callout, below);
         marks.offer(answers);
         marks.judge(answers);
     }
 
-    /// The boxes in which a drawing shows a place: one, or one for each replica.
+    /// The bounds of a spot in a drawing: one box, or one for each replica.
     public static List<Box> boxes(Spot spot, List<DrawnElement> elements) {
         if (spot.isOffset()) {
             return elements.stream()
@@ -72,12 +72,13 @@ public final class AnswerMarks {
                 .toList();
     }
 
-    /// A place as a lesson file has it: `orders-0 5`.
+    /// The name of a spot in the syntax of lesson files: `orders-0 5`.
     public static String nameOf(Spot spot) {
         return Target.nameOf(spot.thing()) + (spot.isOffset() ? " " + spot.offset() : "");
     }
 
-    /// Offers all places or none: a part of them would hint at the answer, or away from it.
+    /// Draws a ring and a button on each offered spot. Draws none if a spot is not visible, because
+    /// a subset would bias the answer.
     private void offer(StageAnswers answers) {
         if (answers.offered().stream().anyMatch(spot -> boxes(spot, stage.elements()).isEmpty())) {
             return;
@@ -89,7 +90,7 @@ public final class AnswerMarks {
             for (int part = 0; part < boxes.size(); part++) {
                 Box ring = clearOfWords(spot, boxes.get(part));
                 if (spot.isOffset()) {
-                    // A line of the ground makes the dashes visible on a filled cell.
+                    // A solid line in the card's colour makes the dashes visible on a filled cell.
                     ring(spot, ring, Colour.CARD, OFFERED_WIDTH, Shape.Dash.SOLID);
                 }
                 ring(spot, ring, Colour.ACCENT, OFFERED_WIDTH, Shape.Dash.DASHED);
@@ -102,7 +103,7 @@ public final class AnswerMarks {
         }
     }
 
-    /// Beside one of the places, the hint would seem to recommend it.
+    /// Draws the hint away from all spots, so that it does not seem to recommend one.
     private void hint(StageAnswers answers, List<Box> places) {
         String words =
                 answers.hasOthers()
@@ -111,7 +112,8 @@ public final class AnswerMarks {
         callout.drawAwayFrom(places, words, Colour.ACCENT);
     }
 
-    /// Where words run across several cells, the ring surrounds the offset below the cell.
+    /// The bounds of a spot's ring. If a label runs across several cells, the ring surrounds the
+    /// offset below the cell instead.
     private Box clearOfWords(Spot spot, Box box) {
         boolean hasWords =
                 stage.labels().stream()

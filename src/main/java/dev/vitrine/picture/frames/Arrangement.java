@@ -14,7 +14,8 @@ import dev.vitrine.picture.shapes.TakenPlaces;
 
 import java.util.List;
 
-/// Where things are on the stage, for what moves over it: [CardStage], [GridStage] or [FlowStage].
+/// A finished layout of the stage, which gives animations their positions: [CardStage], [GridStage]
+/// or [FlowStage].
 public sealed interface Arrangement permits CardStage, GridStage, FlowStage {
 
     StageScene scene();
@@ -38,7 +39,7 @@ public sealed interface Arrangement permits CardStage, GridStage, FlowStage {
 
     Routes routes();
 
-    /// The line for a note on the requests.
+    /// The bounds of the text line for a note on the requests.
     default Box noteLine() {
         return new Box(0, 0, 0, 0);
     }
@@ -46,6 +47,8 @@ public sealed interface Arrangement permits CardStage, GridStage, FlowStage {
     /// Draws the requests that wait in the network. Some of them move.
     default void drawHeld(DrawingBuilder drawing, DrawingInput input, TakenPlaces taken) {}
 
+    /// The parts of the stage to dim while elements are pointed out.
+    ///
     /// @param pointedOut the elements of `Rings`
     default Dimming dimming(List<DrawnElement> pointedOut, List<DrawnElement> elements) {
         return Dimming.of(pointedOut, elements, scene(), List.of(), 0);

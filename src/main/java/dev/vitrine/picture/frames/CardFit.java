@@ -53,7 +53,7 @@ public record CardFit(
         return level == ZoomLevel.ROWS || level == ZoomLevel.MATRIX;
     }
 
-    /// Whether the grid can show all that is wanted.
+    /// Whether the grid is a suitable layout for this scene.
     boolean suitsGrid() {
         int partitions = scene.rowsOfChapter();
         if (!scene.options().isLesson()) {
@@ -69,7 +69,8 @@ public record CardFit(
                         || (chapterNeeds.picture() == Lesson.Picture.AUTO && partitions > 1));
     }
 
-    /// One log on each broker, or only one broker, looks better on cards.
+    /// Whether to use the grid even if cards fit. In a lesson, a single broker or one log per
+    /// broker looks better on cards.
     private boolean prefersGrid() {
         return !scene.options().isLesson()
                 || scene.chapterNeeds().picture() == Lesson.Picture.GRID
@@ -77,14 +78,14 @@ public record CardFit(
                         && scene.brokers().stream().anyMatch(node -> rowsOn(node) > 1));
     }
 
-    /// The places of the brokers' cards; null if the stage is a grid.
+    /// The geometry of the brokers' cards; null if the stage is a grid.
     public @Nullable StageGeometry cards() {
         boolean isLesson = scene.options().isLesson();
         boolean suitsGrid = suitsGrid();
         if (isOfGridOnly(chosen) || (suitsGrid && prefersGrid())) {
             return null;
         }
-        // A film never takes the level of records by itself.
+        // A film never chooses the zoom level RECORDS automatically.
         boolean mayShowRecords =
                 chosen == null ? isLesson || scene.isExplored() : chosen == ZoomLevel.RECORDS;
         StageGeometry records = withRoomForMarks();
@@ -97,7 +98,7 @@ public record CardFit(
             return records;
         }
         if (isLesson && scene.isNarrow()) {
-            // The stage scrolls, because only named cells have all signs.
+            // Let the stage scroll, because only named cells have all signs.
             return suitsGrid ? null : records;
         }
         StageGeometry lanes = at(ZoomLevel.LANES, MarkRoom.TIGHT);
@@ -124,8 +125,8 @@ public record CardFit(
         return usual;
     }
 
-    /// The best first. A lesson keeps one gap for a whole chapter, so that no card moves when a
-    /// lane comes or goes.
+    /// The gap widths to try, the best first. A lesson keeps one gap for a whole chapter, so that
+    /// no card moves when a lane comes or goes.
     private List<Double> laneGaps() {
         List<Double> gaps = ExchangeLanes.gaps(width);
         StepNeeds needs = scene.needs();
@@ -176,7 +177,7 @@ public record CardFit(
         return scene.chapterNeeds().movesReplicas() ? Math.max(1, rows) : rows;
     }
 
-    /// The columns that have something at some time of the chapter.
+    /// The side columns that have content at some time in the chapter.
     private StageGeometry.Sides sides() {
         return new StageGeometry.Sides(
                 scene.hasProducers(),
@@ -186,7 +187,8 @@ public record CardFit(
                 new BatchSigns(scene).areTheSubject());
     }
 
-    /// Gives the signs of the readers as much height as the cells can spare.
+    /// The geometry at the level RECORDS that gives the consumers' marks as much height as the
+    /// cells can spare.
     private StageGeometry withRoomForMarks() {
         StageGeometry tight = at(ZoomLevel.RECORDS, MarkRoom.TIGHT);
         double cardWidth = tight.cards().getFirst().width();
@@ -204,8 +206,8 @@ public record CardFit(
         return tight;
     }
 
-    /// How much cards show, from 0 on: the records that texts refer to, their offsets, all of them,
-    /// and lines for the flags.
+    /// Ranks the detail of a card layout, from 0 upwards. It counts, in this order: names of
+    /// referenced records, offsets, all records in view, and lines for the flags.
     public int detail(StageGeometry cards) {
         if (cards.level() != ZoomLevel.RECORDS) {
             return hasWantedNames(withRoomForLanes(cards)) ? 1 : 0;
@@ -215,7 +217,8 @@ public record CardFit(
                 + (cards.room() != MarkRoom.TIGHT || MarkRoom.FLAGS.above(scene) == 0 ? 1 : 0);
     }
 
-    /// Whether the chapter refers to records, and these low rows still name them.
+    /// Whether the chapter refers to records, and the rows at the level LANES are high enough for
+    /// record names.
     private boolean hasWantedNames(StageGeometry lanes) {
         return scene.references().anyMatch(ReferencedRows::needsCells)
                 && RowMeasures.hasNames(scene, lanes);

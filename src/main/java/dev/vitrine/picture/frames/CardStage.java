@@ -38,7 +38,8 @@ import dev.vitrine.picture.signs.rules.SignRules;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The brokers as cards, one below the other, so that equal offsets stand above each other.
+/// The stage layout with a card for each broker. The cards are stacked, so that equal offsets line
+/// up vertically.
 public record CardStage(
         StageScene scene, StageGeometry geometry, BrokerCards brokers, Routes routes)
         implements Arrangement {
@@ -98,7 +99,8 @@ public record CardStage(
             routes = lines;
         }
         if (scene.options().isLesson()) {
-            // The lesson explains the signs.
+            // A lesson explains the signs itself, so the legend's line holds the buttons of the
+            // student's turn.
             TurnButtons.draw(above, scene, TurnButtons.OnCards.ALL, geometry.legend());
         } else if (scene.details().ofStage()) {
             new Legend(above, input.palette(), geometry.legend()).ofLogs();

@@ -20,10 +20,11 @@ import java.util.stream.Stream;
 
 /// Dims everything on a lesson's stage that the step does not point at.
 ///
-/// A half transparent plate covers the stage, and what the step points at is drawn above it. The
-/// other shapes stay as they are, so a change on the stage repaints only its own area.
+/// A translucent plate covers the stage, and the shapes that the step points at are drawn above it.
+/// The other shapes stay unchanged, so a change on the stage repaints only its own area.
 record Dimming(List<Box> bright, List<Shape> grounds) {
-    /// More would make dimmed words hard to read in the dark theme.
+    /// The opacity of the plate. A higher value would make dimmed text hard to read in the dark
+    /// theme.
     private static final double SHARE = 0.35;
 
     /// How far shapes may reach out of the card or the row to which they belong.
@@ -31,7 +32,8 @@ record Dimming(List<Box> bright, List<Shape> grounds) {
 
     private static final double RADIUS = 8;
 
-    /// A step that points only at one client or group is also about the topics that it uses.
+    /// Adds the topics that a client or group uses, if the step points only at that client or
+    /// group.
     static List<Subject> withTopics(List<Subject> pointedOut, Snapshot snapshot) {
         if (pointedOut.size() != 1) {
             return pointedOut;
@@ -48,8 +50,8 @@ record Dimming(List<Box> bright, List<Shape> grounds) {
     }
 
     /// @param pointedOut the elements of `Rings`
-    /// @param elements all those of the cards
-    /// @param cards those whose rows are `pitch` high; none in the grid
+    /// @param elements all elements of the cards' layer
+    /// @param cards the bounds of the broker cards, whose rows are `pitch` high; empty in the grid
     static Dimming of(
             List<DrawnElement> pointedOut,
             List<DrawnElement> elements,
@@ -65,7 +67,7 @@ record Dimming(List<Box> bright, List<Shape> grounds) {
                 boolean isRow = card.contains(box.centreX(), box.centreY()) && !box.contains(card);
                 int rows = scene.rowsOn(scene.brokers().get(i).id()).size();
                 if (isRow && box.height() > (rows - 0.5) * pitch) {
-                    // The step speaks of all rows, so the header belongs to them.
+                    // The step points at all rows, so the card's header stays bright too.
                     box = card.inset(-REACH / 2);
                 } else if (isRow) {
                     Paint ground = Paint.of(scene.stateOf(scene.brokers().get(i)).fill());
@@ -84,8 +86,8 @@ record Dimming(List<Box> bright, List<Shape> grounds) {
         return new Dimming(bright, grounds);
     }
 
-    /// The signs between the cards reach into them. If they were dimmed, a bright card would cover
-    /// a part of their words.
+    /// The bounds of a sign between the cards; empty for other elements. Such a sign overlaps the
+    /// cards and must stay bright, or a bright card would cover a part of its label.
     private static Stream<Box> betweenCards(DrawnElement element, List<Box> cards) {
         Sign sign = element.value() instanceof SignMeaning meaning ? meaning.sign() : null;
         Box box = element.bounds();
@@ -98,6 +100,8 @@ record Dimming(List<Box> bright, List<Shape> grounds) {
         return sign == Sign.COPY_LINE || sign == Sign.BARRIER ? Stream.of(box) : Stream.empty();
     }
 
+    /// The shapes of all layers in paint order, with the dimming plate below the bright shapes.
+    ///
     /// @param layers from bottom to top
     List<Shape> apply(List<Drawing> layers) {
         List<Shape> shapes = new ArrayList<>();

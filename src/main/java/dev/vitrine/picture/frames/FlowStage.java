@@ -79,7 +79,8 @@ public record FlowStage(StageScene scene) implements Arrangement {
         return layers.finish(new FlowStage(scene), input.width(), height, contents);
     }
 
-    /// The cards stand close together, so a note is on its own card if that has room.
+    /// The candidate places for a client's note. The cards stand close together, so the card's own
+    /// last line comes first.
     private static List<Place> places(Box card) {
         double height = DrawingBuilder.PILL_HEIGHT;
         Box line =

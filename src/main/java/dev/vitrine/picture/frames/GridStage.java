@@ -71,7 +71,7 @@ public final class GridStage implements Arrangement {
     private static final double LAST_LINE = 32;
     private static final double HEIGHT_MIN = 220;
 
-    /// A narrow stage scrolls as a whole, so its grid may take this much.
+    /// The minimum height of the grid on a narrow stage, which scrolls as a whole.
     private static final double NARROW_HEIGHT = 560;
 
     private static final double PRODUCERS_SHARE = 0.135;
@@ -79,7 +79,8 @@ public final class GridStage implements Arrangement {
     private static final double PRODUCERS_MAX = 190;
     private static final double PRODUCER_HEIGHT = 170;
 
-    /// The least width of the producers, the names and a group together, and of a broker.
+    /// The minimum width of the producers, the row names and one group together. The next constant
+    /// is that of one broker.
     private static final double WITHOUT_BROKERS = 390;
 
     private static final double BROKER_MIN = 40;
@@ -91,11 +92,11 @@ public final class GridStage implements Arrangement {
     private static final double MORE_WIDTH = 76;
     private static final double LEGEND_MIN = 150;
 
-    /// What the user has chosen to see.
+    /// The user's zoom level and scroll position.
     ///
-    /// @param level null for the closest one at which everything fits
+    /// @param level null for the closest level at which everything fits
     /// @param first the first row in view
-    /// @param wanted partitions of which one is to be in view
+    /// @param wanted partitions of which one must be in view
     public record View(@Nullable ZoomLevel level, int first, List<TopicPartition> wanted) {}
 
     private final StageScene scene;
@@ -103,7 +104,7 @@ public final class GridStage implements Arrangement {
     private final GridFrame frame;
     private final Box producers;
 
-    /// Their place on a narrow stage.
+    /// The bounds of the producers on a narrow stage.
     private final Box producersAbove;
 
     private final ControllerStrip strip;
@@ -112,7 +113,8 @@ public final class GridStage implements Arrangement {
     private final double below;
     private Routes routes = Routes.NONE;
 
-    /// @param bands 0 unless the stage is narrow
+    /// @param bands the heights of the client bands above and below the grid; 0 unless the stage is
+    ///   narrow
     public GridStage(
             GridModel model,
             double width,
@@ -131,7 +133,7 @@ public final class GridStage implements Arrangement {
                         scene.isNarrow() ? NARROW_HEIGHT : HEIGHT_MIN,
                         Math.floor(height) - top - LAST_LINE);
         boolean hasProducers = !scene.options().isLesson() || scene.hasProducers();
-        // Where the width is short, the producers give way to the brokers.
+        // If the width is short, omit the producers in favour of the brokers.
         hasProducers &=
                 !scene.isNarrow() && width >= WITHOUT_BROKERS + scene.brokers().size() * BROKER_MIN;
         double left =
@@ -157,7 +159,7 @@ public final class GridStage implements Arrangement {
         below = bands.below();
     }
 
-    /// The rows in which a thing is.
+    /// The partitions in whose rows a subject appears.
     public static Stream<TopicPartition> partitionsOf(Subject thing, Snapshot snapshot) {
         return switch (thing) {
             case Subject.OfTopic(String name) ->
@@ -247,12 +249,12 @@ public final class GridStage implements Arrangement {
                 below);
     }
 
-    /// Where the last line begins.
+    /// The top of the last line, which holds the legend or buttons.
     private double bottom() {
         return scene.isNarrow() ? consumersBelow().bottom() : producers.bottom();
     }
 
-    /// The brokers' shared column is empty below its rows, so the last line lies there.
+    /// Whether the last line lies inside the brokers' shared column, which is empty below its rows.
     private boolean hasLineInFoot() {
         return model.joinsBrokers() && !scene.isNarrow();
     }
@@ -261,7 +263,8 @@ public final class GridStage implements Arrangement {
         return producers.width() > 0 || producersAbove.height() > 0;
     }
 
-    /// In free play the producers stand beside the first rows, however many rows follow.
+    /// The bounds of the producers' cards. In free play they stand beside the first rows, however
+    /// many rows follow.
     private Box besideRows() {
         long count =
                 StageClient.left(scene).stream()
@@ -290,7 +293,7 @@ public final class GridStage implements Arrangement {
                 frame.rows().isEmpty()
                         ? column.y() + SECOND_Y + height
                         : frame.rows().getLast().bottom() + 1;
-        // What has no room in the heading stands below the last row.
+        // A note that does not fit in the heading goes below the last row.
         List<Place> places =
                 Stream.of(
                                 column.y() + NAME_Y - height / 2,
@@ -306,7 +309,7 @@ public final class GridStage implements Arrangement {
                                                 height),
                                         on))
                         .toList();
-        // The foot of the column has the words for coordinators.
+        // The foot of the column already has the labels for coordinators.
         model.rules().ofBroker(node).stream()
                 .filter(note -> note.meaning().sign() != Sign.GROUP_COORDINATOR)
                 .forEach(note -> placer.add(note, places));
@@ -348,11 +351,13 @@ public final class GridStage implements Arrangement {
         return writers;
     }
 
+    /// Draws the line below the grid: buttons or the legend, and the count of hidden clients.
+    ///
     /// @param unseen the clients without a card
     private void lastLine(DrawingBuilder drawing, Palette palette, List<StageClient> unseen) {
         Box brokers = frame.allBrokers();
         Box line = new Box(brokers.x(), noteLine().y(), brokers.width(), LAST_LINE);
-        // The window has its zoom in the corner at the right.
+        // The window's zoom controls occupy the right corner.
         double end = readersLine().right() - ZOOM_WIDTH - MORE_WIDTH;
         double right = Math.min(end, line.right() + MORE_WIDTH);
         double left = Math.max(0, Math.min(line.x(), right - LEGEND_MIN));
@@ -401,7 +406,7 @@ public final class GridStage implements Arrangement {
                 : new Box(frame.readers().x(), bottom(), frame.readers().width(), LAST_LINE);
     }
 
-    /// @return the right end
+    /// Draws the buttons that scroll up and down by a page, and returns the x of their right end.
     private double scrollButtons(DrawingBuilder drawing, Box line) {
         int page = Math.max(1, frame.rows().size() - 1);
         double x = scrollButton(drawing, line.x(), line.centreY(), frame.above(), -page);

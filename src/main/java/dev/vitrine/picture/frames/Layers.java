@@ -12,11 +12,11 @@ import dev.vitrine.picture.signs.Callout;
 import dev.vitrine.picture.signs.Note;
 import dev.vitrine.picture.signs.Placer;
 
-/// The layers of the stage at rest, and the placer that knows them all.
+/// The layers of the stage's static drawing, and the placer that avoids the shapes in all of them.
 ///
-/// @param below the wires, which lie below what travels
-/// @param above the cards and their words
-/// @param top what lies on the lines, and is never dimmed
+/// @param below the wires, which lie below the moving records
+/// @param above the cards and their labels
+/// @param top the signs on the lines; this layer is never dimmed
 record Layers(DrawingBuilder below, DrawingBuilder above, DrawingBuilder top, Placer placer) {
     static Layers of(TextMeasure measure, StageScene scene) {
         DrawingBuilder below = new DrawingBuilder(measure);
@@ -30,14 +30,15 @@ record Layers(DrawingBuilder below, DrawingBuilder above, DrawingBuilder top, Pl
                         above, new TakenPlaces(below, above, top), note -> isShown(note, scene)));
     }
 
-    /// Whatever rule has made a note, the terms that its sign declares must be explained.
+    /// A referenced note is always shown. Any other note is shown only if the terms of its sign are
+    /// explained and the episode does not hide it.
     private static boolean isShown(Note note, StageScene scene) {
         Sign sign = note.meaning().sign();
         return note.isReferenced()
                 || ((sign == null || scene.allows(sign)) && !scene.episode().hides(note.meaning()));
     }
 
-    /// Places the notes, and then the words of the lesson and the marks of its question.
+    /// Places the notes, then the lesson's pins, and then the marks of its question.
     StageDrawing finish(
             Arrangement arrangement, double width, double height, RecordContents contents) {
 

@@ -25,23 +25,23 @@ import dev.vitrine.picture.signs.PinArrow;
 import java.util.List;
 import java.util.Optional;
 
-/// Draws the words that a lesson pins to things, on top of a finished drawing. The player passes a
-/// pin on only when the facts of its step hold.
+/// Draws a lesson's pins on top of a finished drawing. The player passes a pin on only when the
+/// facts of its step hold.
 public final class Pins {
 
     private static final double WIDTH_MAX = 260;
 
-    /// Around the records that a word is about.
+    /// The padding and line width of the frame around the records that a pin refers to.
     private static final double FRAME = 2;
 
     private static final double FRAME_RADIUS = 7;
 
     private static final double INTO_BROKER = 26;
 
-    /// What a pin stands at.
+    /// The bounds and role of the element to which a pin is attached.
     private record End(Box box, DrawnElement.Role role) {
-        /// Brokers stand close together, so an arrow that ends outside of one could mean its
-        /// neighbour.
+        /// The box at which an arrow ends. For a broker it lies inside the card, because an arrow
+        /// that ends outside could mean the neighbouring broker.
         Box forArrow() {
             return role == DrawnElement.Role.BROKER
                     ? box.inset(Math.min(INTO_BROKER, box.height() / 3))
@@ -51,7 +51,7 @@ public final class Pins {
 
     private Pins() {}
 
-    /// A chart that replaces the brokers, with its pins.
+    /// Adds the pins to a chart that replaces the brokers.
     public static Drawing onChart(Drawing chart, StageScene scene, TextMeasure measure) {
         DrawingBuilder drawing = new DrawingBuilder(measure);
         chart.shapes().forEach(drawing::add);
@@ -112,7 +112,8 @@ public final class Pins {
         }
     }
 
-    /// It has no edge that a word could point to.
+    /// Whether the end is a log without records. Such a log needs a frame, because it has no edge
+    /// for a pin to point to.
     private static boolean isEmptyLog(End end, Drawing stage) {
         return end.role == DrawnElement.Role.REPLICA
                 && stage.elements().stream()
@@ -135,7 +136,7 @@ public final class Pins {
         }
         Callout own = new Callout(callout.drawing(), callout.taken().forOneSign(), callout.area());
         if (thing.role == DrawnElement.Role.CLIENT) {
-            // On the card of another client, the word would seem to be about that one.
+            // Avoid the cards of other clients: there the pin would seem to refer to them.
             stage.elements().stream()
                     .filter(each -> each.role() == thing.role && !each.bounds().equals(thing.box))
                     .forEach(each -> own.taken().reserve(each.bounds()));
@@ -145,7 +146,8 @@ public final class Pins {
                 .orElseGet(() -> own.draw(thing.box, isLog, text, Colour.ACCENT));
     }
 
-    /// Where a thing has the word already.
+    /// The bounds of a label inside `thing` that already has the pin's text; empty if there is
+    /// none.
     private static Optional<Box> written(String word, Box thing, Drawing stage) {
         return stage.labels().stream()
                 .filter(label -> label.text().equalsIgnoreCase(word) && thing.contains(label.box()))
@@ -153,7 +155,8 @@ public final class Pins {
                 .findFirst();
     }
 
-    /// Of several replicas, the leader stands for the partition.
+    /// Finds the element at one end of a pin; empty if it is not drawn. Of several replicas, the
+    /// leader represents the partition.
     private static Optional<End> end(Reference thing, Drawing stage, Snapshot snapshot) {
         List<DrawnElement> all = ReferencedElements.of(thing, stage.elements()).elements();
         List<DrawnElement> leading =

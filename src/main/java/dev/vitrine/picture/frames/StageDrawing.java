@@ -36,7 +36,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/// The stage at rest, and how to put on it what moves.
+/// The static, reusable drawing of the stage. It adds the moving shapes for each frame.
 public final class StageDrawing {
 
     private static final String DELIVERS =
@@ -50,8 +50,8 @@ public final class StageDrawing {
 
     private final RecordContents contents;
 
-    /// The rings, and the shapes of a lesson with its dimming. They are the same in each frame;
-    /// null before the first one.
+    /// Caches the rings and a lesson's dimmed shapes, which are the same in each frame; null before
+    /// the first frame.
     private @Nullable Rest rest;
 
     private record Rest(Drawing rings, List<Shape> shapes) {}
@@ -89,14 +89,14 @@ public final class StageDrawing {
         return arrangement.scene();
     }
 
-    /// The same with other wires and cards.
+    /// A copy with other layers for the wires and the cards.
     public StageDrawing with(Drawing wires, Drawing cards) {
         return new StageDrawing(wires, cards, top, taken, arrangement, contents);
     }
 
-    /// The complete drawing, with what moves at its place at a moment.
+    /// The complete drawing, with the moving shapes at their positions at the input's time.
     ///
-    /// @param transfers the records on their way
+    /// @param transfers the records in transit
     /// @param phase null between two episodes
     public Drawing at(
             DrawingInput input,
@@ -139,8 +139,8 @@ public final class StageDrawing {
                                 top.shapes(),
                                 onTop.shapes(),
                                 still.rings.shapes());
-        // Rings come first, so that the mouse still reaches what they surround. The buttons of a
-        // card come last, because the card may be the place of an answer.
+        // Rings come first, so that the mouse still reaches the elements inside them. The buttons
+        // of a card come last, because the card may be a clickable answer.
         List<DrawnElement> cards = above.elements();
         List<DrawnElement> buttons = List.of();
         if (!options.answers().offered().isEmpty()) {
@@ -161,7 +161,8 @@ public final class StageDrawing {
                         buttons));
     }
 
-    /// The picture of one partition has no way for the records of another.
+    /// False for a transfer of another partition while one partition is opened: that picture has no
+    /// route for it.
     private boolean isOnStage(RecordFlow.Transfer transfer) {
         TopicPartition opened = scene().opened();
         return opened == null || opened.equals(transfer.id());
@@ -193,7 +194,7 @@ public final class StageDrawing {
                 : input.pointedOut();
     }
 
-    /// A note on the requests that wait, or on why no records travel.
+    /// Draws a note on the requests that wait, or on why no records travel.
     private void notOnTheirWay(DrawingBuilder moving, DrawingInput input) {
         FrameTraffic traffic = input.snapshot().traffic();
         if (!HeldFrames.summary(traffic, true).isEmpty()) {
@@ -225,7 +226,7 @@ public final class StageDrawing {
         return Collections.unmodifiableList(all);
     }
 
-    /// The number of held and delayed frames.
+    /// Draws a note with the number of held and delayed frames.
     private void frames(DrawingBuilder builder, FrameTraffic traffic) {
         double room = arrangement.noteLine().width();
 

@@ -10,11 +10,11 @@ import java.util.Objects;
 
 /// One record of a log, as it is drawn.
 ///
-/// @param column where it lies, counted like offsets. Only a truncated record may lie elsewhere
-///   than at its offset.
-/// @param hue of its partition or its leader epoch
+/// @param column its position, counted like offsets. Only a truncated record may lie elsewhere than
+///   at its offset.
+/// @param hue the hue of its partition or its leader epoch
 /// @param record null while it is unknown
-/// @param ghost the truncation that cut it off; null for a record in the log
+/// @param ghost the truncation that removed the record; null for a record in the log
 public record Cell(
         long offset,
         long column,
@@ -29,7 +29,7 @@ public record Cell(
         return new Cell(0, 0, state, hue, part, false, null, null);
     }
 
-    /// The text on it; empty for none.
+    /// The cell's label; empty for none.
     public String text() {
         return isDuplicate ? "×2" : record == null ? "" : RecordText.onCell(record);
     }

@@ -6,32 +6,32 @@ import dev.vitrine.picture.shapes.TextStyle;
 
 import java.util.List;
 
-/// The text on the cell of a record: all of it, if need be in smaller letters, or else its
-/// beginning with an ellipsis. It never ends inside a number, because the rest would read as
+/// The label on a record's cell: the whole text, in a smaller font if necessary, or else its
+/// beginning with an ellipsis. A label is never cut inside a number, because the rest would read as
 /// another number.
 public record CellLabel(String text, TextStyle style) {
     private static final String ELLIPSIS = "…";
 
-    /// The width of a text includes this much free room before its first and after its last letter.
+    /// The blank space that a measured width includes before the first and after the last letter.
     private static final double BEARINGS = 1;
 
-    /// No cell has room for more.
+    /// More characters fit into no cell.
     private static final int CHARS_MAX = 24;
 
-    /// The letters of large cells, largest first.
+    /// The text styles for large cells, largest first.
     private static final List<TextStyle> LARGE =
             List.of(TextStyle.DISPLAY, TextStyle.HEADING, TextStyle.TITLE, TextStyle.STRONG);
 
-    /// A cell's width and height as multiples of its font size. This gives all short names in a row
-    /// the same size.
+    /// A cell's minimum width and height as multiples of its font size. This gives all short names
+    /// in a row the same size.
     private static final double WIDTH_IN_LETTERS = 3.1;
 
     private static final double HEIGHT_IN_LETTERS = 1.9;
 
-    /// Large letters leave this much free at both sides together.
+    /// The padding of a label in a large font, for both sides together.
     static final double SPACING = 6;
 
-    /// The label in the largest letters that suit a cell.
+    /// The label in the largest font that suits the cell.
     static CellLabel of(String whole, Box cell, TextMeasure measure) {
         for (TextStyle style : LARGE) {
             if (style.size() * WIDTH_IN_LETTERS <= cell.width()
@@ -59,7 +59,7 @@ public record CellLabel(String text, TextStyle style) {
         return new CellLabel(ELLIPSIS, TextStyle.SMALL);
     }
 
-    /// The narrowest cell that shows all of a text.
+    /// The width of the narrowest cell that shows the whole text.
     public static double widthMin(String text, TextMeasure measure) {
         return measure.width(text, TextStyle.SMALL) - BEARINGS;
     }

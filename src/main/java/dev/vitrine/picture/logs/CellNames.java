@@ -17,32 +17,34 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// The texts on the cells of one row. The records of a lesson have short names. Those from outside
-/// often have the same key or begin alike, so their cells show the words in which they differ:
-/// `Ann` and `Ben` for two orders in JSON, `kafka 1` and `kafka 2` for two counts.
+/// Chooses the labels for the cells of one row. The records of a lesson have short names. Records
+/// of external clients often have the same key or begin alike, so their cells show the words in
+/// which they differ: `Ann` and `Ben` for two orders in JSON, `kafka 1` and `kafka 2` for two
+/// counts.
 ///
-/// @param lines for cells with one line, by record from outside
-/// @param keys and `values` for cells with two lines
+/// @param lines the labels for cells with one line. A record without an entry keeps its usual text
+/// @param keys the upper labels for cells with two lines; `values` has the lower labels
 record CellNames(
         Map<RecordRow, String> lines, Map<RecordRow, String> keys, Map<RecordRow, String> values) {
     static final CellNames NONE = new CellNames(Map.of(), Map.of(), Map.of());
 
-    /// Left free in a cell, for both sides together.
+    /// The padding in a cell, for both sides together.
     private static final double SPACING = 3;
 
-    /// The group is a number without its leading zeros, or an id such as `a91f`.
+    /// Matches a name that ends in a number or an id. The group is the number without its leading
+    /// zeros, or an id such as `a91f`.
     private static final Pattern NUMBERED =
             Pattern.compile(
                     ".{1,80}[-_.](?:0*(?=\\d{2,12}$))?(\\d{2,12}|(?=[a-zA-Z]*\\d)\\p{Alnum}{3,12})");
 
     private static final String SEPARATORS = "-_./";
 
-    /// A cell with room for this goes on after the first word that differs.
+    /// If this text fits into a cell, the label continues after the first word that differs.
     private static final String WIDE = "0".repeat(12);
 
-    /// @param width of a cell
-    /// @param isTall whether a cell has room for two lines
-    /// @param otherKeys those that other rows of the topic may have
+    /// @param width the width of a cell
+    /// @param isTall whether two lines fit into a cell
+    /// @param otherKeys the keys that other rows of the topic may have
     static CellNames of(
             List<Cell> cells,
             double width,
@@ -62,7 +64,7 @@ record CellNames(
         DistinctTexts small = shortener(width - SPACING, TextStyle.SMALL, measure);
         Map<RecordRow, String> own = withoutSharedStart(cells, otherKeys, width, measure);
         own.putAll(alike(cells, width, small, measure));
-        // The keys of a topic are cut alike, before one of them touches the edges of its cell.
+        // Shorten all keys of a topic alike, as soon as one would touch the edges of its cell.
         boolean areCut =
                 otherKeys.stream()
                         .anyMatch(key ->
@@ -82,8 +84,8 @@ record CellNames(
         return new CellNames(lines, keys, names(keyed, Name::ofValue, body));
     }
 
-    /// The records of a lesson whose names begin with the same word, such as `tenant-acme` and
-    /// `tenant-globex`, if one of them is too long.
+    /// Labels without the common prefix, for a lesson's records with names such as `tenant-acme`
+    /// and `tenant-globex`. Empty unless one of the names is too long.
     private static Map<RecordRow, String> withoutSharedStart(
             List<Cell> cells, List<String> otherKeys, double width, TextMeasure measure) {
         Map<RecordRow, String> names = new LinkedHashMap<>();
@@ -95,7 +97,7 @@ record CellNames(
         }
         TreeSet<String> all = new TreeSet<>(otherKeys);
         all.addAll(names.values());
-        // What the first and the last share, all share.
+        // The names are sorted, so all have the common prefix of the first and the last.
         int start = all.size() < 2 ? 0 : sharedWords(all.first(), all.last());
         if (start == 0
                 || all.stream()
@@ -106,7 +108,8 @@ record CellNames(
         return names;
     }
 
-    /// The length of the words with which two texts begin and do not end, with their separators.
+    /// The length of the common prefix of two texts, up to and including its last separator. The
+    /// prefix is never a whole text.
     private static int sharedWords(String one, String other) {
         int length = 0;
         int most = Math.min(one.length(), other.length()) - 1;
@@ -116,8 +119,8 @@ record CellNames(
         return length;
     }
 
-    /// The records of a lesson whose names would be cut to the same beginning, such as `cust-1041`
-    /// and `cust-2177`.
+    /// Distinct labels for a lesson's records whose names would be cut to the same beginning, such
+    /// as `cust-1041` and `cust-2177`.
     private static Map<RecordRow, String> alike(
             List<Cell> cells, double width, DistinctTexts shortener, TextMeasure measure) {
         Map<String, List<RecordRow>> byLabel = new LinkedHashMap<>();
@@ -142,8 +145,9 @@ record CellNames(
         return names;
     }
 
-    /// The records of a lesson whose name is too long and ends in a number, such as `acct-1013`.
-    /// The number tells more than the beginning, also where a row has only one such name.
+    /// Labels with only the number, for a lesson's records whose name is too long and ends in one,
+    /// such as `acct-1013`. The number says more than the beginning, even if a row has only one
+    /// such name. Empty if two names would get the same label.
     private static Map<RecordRow, String> numbered(
             List<Cell> cells, List<String> cutKeys, DistinctTexts shortener) {
         Map<RecordRow, String> names = new LinkedHashMap<>();
@@ -193,9 +197,10 @@ record CellNames(
         return names;
     }
 
-    /// Gives some records other names, if all of these fit and as many names differ as before.
+    /// Replaces the labels of some records, if all new labels fit and the number of distinct labels
+    /// stays the same.
     ///
-    /// @return whether it did
+    /// @return whether it replaced them
     private static boolean rename(
             List<Name> some,
             Function<Name, String> text,
@@ -213,9 +218,9 @@ record CellNames(
         return works;
     }
 
-    /// Gives each name the words at which it parts from others.
+    /// Adds to each name the indexes of the words that distinguish it from the others.
     ///
-    /// @param alike they have the same words before `from`
+    /// @param alike names that have the same words before the index `from`
     private static void tellApart(List<Name> alike, int from) {
         int longest = alike.stream().mapToInt(name -> name.words.size()).max().orElse(0);
         for (int at = from; at < longest && alike.size() > 1; at++) {
@@ -237,9 +242,11 @@ record CellNames(
         }
     }
 
-    /// @param whole is shown if it fits
-    /// @param hasKey whether the first word is a key, which stays if there is room for it
-    /// @param telling the places of the words that tell the record from others
+    /// A record's text, split into words.
+    ///
+    /// @param whole the full text, shown if it fits
+    /// @param hasKey whether the first word is a key, which stays if it fits
+    /// @param telling the indexes of the words that distinguish the record from others
     private record Name(
             RecordRow record,
             String whole,
@@ -267,12 +274,12 @@ record CellNames(
             return new Name(record, key + " " + value.whole, words, true, new ArrayList<>());
         }
 
-        /// The first letter of the first telling word.
+        /// The first letter of the first distinguishing word.
         String initial() {
             return Character.toString(words.get(telling.getFirst()).codePointAt(0));
         }
 
-        /// The last telling word.
+        /// The last distinguishing word.
         String last() {
             return words.get(telling.getLast());
         }

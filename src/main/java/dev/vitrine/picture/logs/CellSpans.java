@@ -15,7 +15,8 @@ import java.util.function.LongPredicate;
 
 /// Helps with signs that span neighbouring cells of a log.
 record CellSpans(LogRow row, LogTrack track) {
-    /// The visible offsets of the log that have a property, as ranges. None crosses a break.
+    /// The visible offsets of the log that match the predicate, as ranges. No range crosses a break
+    /// between segments.
     List<Range> where(LongPredicate has) {
         OffsetWindow window = track.window();
         List<Range> spans = new ArrayList<>();

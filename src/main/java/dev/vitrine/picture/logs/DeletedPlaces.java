@@ -16,12 +16,13 @@ import java.util.List;
 import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 
-/// Draws the places of records that retention or compaction has deleted: one hollow box for
-/// neighbours, with the word "deleted". It covers the dashes of their cells.
+/// Draws the offsets whose records retention or compaction has deleted. Adjacent offsets share one
+/// hollow box with the label "deleted". The box covers the dashes of their cells.
 public record DeletedPlaces(LogRow row, LogTrack track) {
     private static final double EDGE = 1.5;
 
-    /// From these heights on the box has room for the reason, and for a larger word above it.
+    /// The minimum heights of the box for showing the reason, and for a larger label above the
+    /// reason.
     private static final double LARGE_FROM = 34;
 
     private static final double HEADING_FROM = 42;
@@ -39,7 +40,8 @@ public record DeletedPlaces(LogRow row, LogTrack track) {
             Paint edge = Paint.of(Colour.FAINT);
             drawing.add(
                     new Shape.Plate(whole, NamedCells.RADIUS, on, edge, EDGE, Shape.Dash.DASHED));
-            // The words stand inside or outside the frame, where they have more room.
+            // Put the label in the longest part of the span that is wholly inside or outside the
+            // frame.
             Range part =
                     Stream.of(isFramed, isFramed.negate())
                             .flatMap(side -> spans.where(side.and(span::contains)).stream())

@@ -1,6 +1,6 @@
 package dev.vitrine.picture.logs;
 
-/// How much a cell shows. It follows from the room that each offset has.
+/// The level of detail of a log's cells. It depends on the width available for each offset.
 public enum Detail {
     /// Neighbours with the same state are one piece of a bar.
     BAR(0, 0),
@@ -26,7 +26,7 @@ public enum Detail {
         return pitchMin;
     }
 
-    /// Between two cells.
+    /// The gap between two cells.
     public double gap() {
         return gap;
     }

@@ -7,16 +7,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
 
-/// Shortens texts so that those that differ still look different. A text keeps its beginning if
-/// that is enough. Otherwise it shows where it differs from those that begin alike: `…total:
-/// 9.30}`.
+/// Shortens texts so that different texts still look different. A text keeps its beginning if that
+/// is enough. Otherwise it shows where it differs from texts that begin alike: `…total: 9.30}`.
 ///
-/// @param room the width of a text
-/// @param letterWidth of one character
+/// @param room the maximum width of a shortened text
+/// @param letterWidth measures one character
 public record DistinctTexts(double room, ToDoubleFunction<String> letterWidth) {
     private static final String ELLIPSIS = "…";
 
-    /// How often a text may skip something.
+    /// The maximum number of parts that a shortened text may skip.
     private static final int SKIPS_MAX = 3;
 
     /// How many characters of a word are kept before the first that differs.
@@ -34,7 +33,7 @@ public record DistinctTexts(double room, ToDoubleFunction<String> letterWidth) {
         return labels;
     }
 
-    /// @param head stands for what all these texts have before `from`
+    /// @param head the text that replaces the common part of all these texts before `from`
     private void shorten(
             List<String> texts, String head, int from, int skips, Map<String, String> labels) {
         Map<String, List<String>> byLabel = byLabel(texts, head, from);
@@ -43,7 +42,7 @@ public record DistinctTexts(double room, ToDoubleFunction<String> letterWidth) {
             if (alike.size() == 1 || skips == SKIPS_MAX) {
                 return;
             }
-            // Their beginning is needed only to tell them from the other texts.
+            // Keep the common beginning only if it tells these texts from the other texts.
             boolean needsBeginning = byLabel.size() > 1;
             String begun = head + alike.getFirst().substring(from);
             String kept = needsBeginning ? cut(begun, room / 2) : head;
@@ -56,8 +55,10 @@ public record DistinctTexts(double room, ToDoubleFunction<String> letterWidth) {
         });
     }
 
-    /// @param start where the texts go on after the head
-    /// @param labels how many different ones that gives
+    /// One way to skip the common part of some texts.
+    ///
+    /// @param start the index at which the texts continue after the head
+    /// @param labels the number of distinct labels that result
     private record Skip(String head, int start, int labels) {}
 
     private Skip bestSkip(List<String> texts, String head) {

@@ -20,7 +20,7 @@ import java.util.function.BiConsumer;
 /// Draws one replica's log: its records, its truncated records, the frames around highlighted
 /// records, and the lines of its marks.
 public record LogDrawing(LogRow row, LogTrack track) {
-    /// The room below a row for truncated records whose columns have other records.
+    /// The height below a row for truncated records whose columns have other records.
     public static final double ROOM_BELOW = 14;
 
     private static final double HEIGHT_BELOW = 10;
@@ -75,8 +75,8 @@ public record LogDrawing(LogRow row, LogTrack track) {
         return new Box(cell.x(), Math.round(cell.centreY() - height / 2), cell.width(), height);
     }
 
-    /// A follower only repeats its leader. Its records keep their texts if something is wrong with
-    /// them.
+    /// Draws a follower's cells as plain blocks, because they only repeat the leader's. A record
+    /// keeps its text if it is lost, diverged, truncated or deleted.
     private void drawPlain(CellOptions options) {
         drawEachCell((cell, box) -> {
             boolean isKept =
@@ -104,6 +104,8 @@ public record LogDrawing(LogRow row, LogTrack track) {
         });
     }
 
+    /// Draws the offset at the left of a cell.
+    ///
     /// @return the rest of the cell
     private Box tab(Cell cell, Box box, double width) {
         boolean isGone = cell.state() == RecordState.DELETED;
@@ -139,7 +141,7 @@ public record LogDrawing(LogRow row, LogTrack track) {
         return new Box(box.x() + width, box.y(), box.width() - width, box.height());
     }
 
-    /// Draws one cell as the logs in a window have it, for a legend.
+    /// Draws one sample cell for a legend, at the detail of the track's window.
     public static void sample(LogTrack track, Cell cell) {
         if (track.window().detail() == Detail.NAMED) {
             new NamedCells(track, ReplicaRole.LEADER, Map.of(), CellNames.NONE, false, false, "")
@@ -154,7 +156,8 @@ public record LogDrawing(LogRow row, LogTrack track) {
         row.cells(track.window()).forEach(cell -> action.accept(cell, box(cell, cell.column())));
     }
 
-    /// A block and the cell with text at its offset have the same key.
+    /// Draws each cell under the shape key of its offset, so that a plain block and a cell with
+    /// text count as the same shape.
     private void drawEachCell(BiConsumer<Cell, Box> draw) {
         eachCell((cell, box) -> {
             ShapeKey key = ShapeKey.ofCell(row.log().id(), row.log().node(), cell.offset());
@@ -164,14 +167,15 @@ public record LogDrawing(LogRow row, LogTrack track) {
         });
     }
 
-    /// The box of a cell, or of one like it in another column.
+    /// The bounds that a cell like `like` has in the given column. Truncated records lie lower than
+    /// the log.
     Box box(Cell like, long column) {
         Box cell = track.cell(column);
         if (like.ghost() == null) {
             return cell;
         }
         if (row.truncations().stream().anyMatch(Truncation::isBelowOffsets)) {
-            // The bands of the epochs lie between.
+            // The bands of the leader epochs lie between the offsets and the truncated records.
             double top =
                     cell.bottom()
                             + PAST_OFFSETS
@@ -199,7 +203,8 @@ public record LogDrawing(LogRow row, LogTrack track) {
         }
     }
 
-    /// Squares fade towards the left edge if the log has older records.
+    /// The colour strength of a column, from 0 to 1. Squares fade towards the left edge if the log
+    /// has older records.
     private double strength(long column) {
         OffsetWindow window = track.window();
         long fromLeft = column - window.from();
@@ -227,7 +232,8 @@ public record LogDrawing(LogRow row, LogTrack track) {
     public @Nullable Box line(LogMark mark) {
         OffsetWindow window = track.window();
         long offset = mark.offsetIn(row.log());
-        // The high watermark ends the records before it, and needs one of them.
+        // The high watermark's line follows the last record before it, so that record must be
+        // visible.
         boolean isShown = window.shows(mark == LogMark.HIGH_WATERMARK ? offset - 1 : offset);
         if (!isShown || !row.marks().contains(mark)) {
             return null;

@@ -14,10 +14,11 @@ import dev.vitrine.picture.shapes.TextStyle;
 import dev.vitrine.picture.words.TransactionPart;
 import dev.vitrine.run.RecordRow;
 
-/// Describes a log with named cells for the mouse and for screen readers: each cell and each mark.
-/// It also writes how many records have no cell.
+/// Adds the elements of a log, for the mouse and for screen readers: one for each cell and each
+/// mark. Also draws the number of older records that have no cell.
 public record LogElements(LogDrawing drawn) {
-    /// @param isExplored whether a truncated record leads to itself, and not to its offset
+    /// @param isExplored whether a click on a truncated record opens that record, and not its
+    ///   offset
     public void add(boolean isExplored) {
         addCells(isExplored);
         older();
@@ -41,12 +42,12 @@ public record LogElements(LogDrawing drawn) {
         }
     }
 
-    /// Only the cells, with or without names.
+    /// Adds elements only for the cells, named or not.
     public void addCells(boolean isExplored) {
         drawn.eachCell((cell, box) -> cell(cell, box, isExplored));
     }
 
-    /// Small cells have no names, and their elements only take clicks.
+    /// Adds elements for small cells. They have no names, and only handle clicks.
     public void addLinks() {
         ReplicaView log = drawn.row().log();
         Subject replica = new Subject.OfReplica(log.id().topic(), log.id().partition(), log.node());
@@ -87,7 +88,7 @@ public record LogElements(LogDrawing drawn) {
         tip += record == null ? "" : "\n" + RecordText.inTip(record);
         tip += meaning.text.isEmpty() ? "" : "\n" + meaning.text;
         tip += cell.part() == TransactionPart.NONE ? "" : "\n" + cell.part().text();
-        // Its offset does not name a truncated record, because another one may have it now.
+        // An offset does not identify a truncated record, because another record may have it now.
         DrawnElement.Value value =
                 isExplored && cell.ghost() != null
                         ? RecordLink.of(log, cell)
@@ -109,7 +110,7 @@ public record LogElements(LogDrawing drawn) {
                                 .with(value));
     }
 
-    /// The state of a cell's element, and a line for its tip.
+    /// The state of a cell's element, and a line for its tooltip.
     private record Meaning(String state, String text) {}
 
     private Meaning meaning(Cell cell) {
@@ -128,7 +129,7 @@ public record LogElements(LogDrawing drawn) {
         };
     }
 
-    /// How many older records have no cell.
+    /// Draws the number of older records that have no cell.
     private void older() {
         LogTrack track = drawn.track();
         ReplicaView log = drawn.row().log();

@@ -16,9 +16,10 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/// Writes the numbers and words around the cells of a log. A view calls those that it has room for.
+/// Draws the labels around the cells of a log. A view calls the methods for the labels that it has
+/// space for.
 public final class LogLabels {
-    /// From this height on, small cells have room for a line of text below them.
+    /// The minimum height of small cells that have a line of text below them.
     private static final double ROOMY_HEIGHT = 22;
 
     /// From the end of a mark's line to the middle of that line of text.
@@ -33,7 +34,7 @@ public final class LogLabels {
     private final OffsetWindow window;
     private final DrawingBuilder drawing;
 
-    /// Where the next note after the cells starts.
+    /// The x at which the next note after the cells starts.
     private double free;
 
     public LogLabels(LogRow row, LogTrack track) {
@@ -53,7 +54,7 @@ public final class LogLabels {
     /// Writes the offset of each cell on a line.
     public void offsets(double centreY) {
         long end = Math.min(window.to(), log.logEndOffset());
-        // Wide numbers stand only at every second or third cell, and not at the ends of the row.
+        // Wide numbers label only every second or third cell, and not the ends of the row.
         long step =
                 (long)
                         Math.ceil(
@@ -66,8 +67,8 @@ public final class LogLabels {
         }
     }
 
-    /// Names each leader epoch on a line, at its first visible record. Where the name does not fit,
-    /// it has only its number.
+    /// Labels each leader epoch at its first visible record. If the label does not fit, draws only
+    /// the number.
     public void epochNames(double centreY) {
         List<EpochStart> epochs = log.epochs();
         long first = Math.max(window.from(), log.logStartOffset());
@@ -94,7 +95,8 @@ public final class LogLabels {
         return drawing.width(text, TextStyle.SMALL_STRONG) + HALO <= room;
     }
 
-    /// Writes its number on the square where a leader epoch starts, or else draws a line before it.
+    /// Draws a leader epoch's number on the square where the epoch starts, or else a line before
+    /// that square.
     public void epochStarts() {
         if (window.detail() != Detail.SQUARE || row.role() == ReplicaRole.GONE) {
             return;
@@ -128,7 +130,7 @@ public final class LogLabels {
         }
     }
 
-    /// Names the high watermark below its line, if the cells are high enough to leave room.
+    /// Labels the high watermark below its line, if the cells are high enough.
     public void highWatermark() {
         Box line = new LogDrawing(row, track).line(LogMark.HIGH_WATERMARK);
         Box box = track.box();
@@ -140,7 +142,7 @@ public final class LogLabels {
         }
     }
 
-    /// Writes LOST or "cut off" after the last cell, if the partition has dropped its record.
+    /// Draws LOST or "cut off" at the last cell, if its record was lost or truncated.
     public void dropped() {
         if (row.truncations().isEmpty() && log.lost().isEmpty()) {
             return;
@@ -170,7 +172,8 @@ public final class LogLabels {
         }
     }
 
-    /// Whether the name of the high watermark ends before a place. A stopped replica has none.
+    /// Whether the label of the high watermark ends before `x`. A stopped replica has no such
+    /// label.
     private boolean isFreeBelow(double x) {
         Box line = new LogDrawing(row, track).line(LogMark.HIGH_WATERMARK);
         String name = say("HW %s", NumberFormats.grouped(log.highWatermark()));
@@ -198,7 +201,7 @@ public final class LogLabels {
         return box;
     }
 
-    /// Writes on a background, because the line of a mark may cross the place.
+    /// Draws a label on a background, because the line of a mark may cross the label.
     private void write(double x, double centreY, String text, TextStyle style, Colour colour) {
         Box halo = new Box(x - HALO, centreY - 7, drawing.width(text, style) + 2 * HALO, 14);
         drawing.add(new Shape.Plate(halo, 2, track.on(), null, 0, Shape.Dash.SOLID));

@@ -6,7 +6,7 @@ import dev.vitrine.run.RecordRow;
 
 import org.jspecify.annotations.Nullable;
 
-/// The records in the logs, which a snapshot does not contain. All methods return at once.
+/// Looks up the records in the logs, which a snapshot does not contain. No method blocks.
 public interface LogRecords {
     /// Null while the record is unknown.
     @Nullable RecordRow row(ReplicaView log, long offset);

@@ -16,16 +16,16 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.LongUnaryOperator;
 
-/// What there is to draw of one replica's log. Only this class works out the state of a record.
+/// The model for drawing one replica's log. Only this class computes the state of a record.
 ///
 /// @param committedTo the first offset that is shown as not committed, or [#NEVER]
 /// @param divergesFrom the first offset that is shown as differing from the leader's log, or
 ///   [#NEVER]
-/// @param hue of all cells, or [#BY_EPOCH]
-/// @param truncations those that are shown
-/// @param marks those that have a line in this row
-/// @param records null if none are read. Then the cost of a row does not grow with its cells.
-/// @param isCompacted whether it shows which records are out of date
+/// @param hue the hue of all cells, or [#BY_EPOCH]
+/// @param truncations the truncations to show
+/// @param marks the marks that have a line in this row
+/// @param records null if no records are read. Then the cost of a row does not grow with its cells.
+/// @param isCompacted whether the row shows which records are out of date
 public record LogRow(
         ReplicaView log,
         ReplicaRole role,
@@ -110,7 +110,8 @@ public record LogRow(
         return cells(window, offset -> offset + 1);
     }
 
-    /// The offsets in a window whose key has a newer record there. Only a compacted log has some.
+    /// The offsets of the shown cells whose key has a newer record among them. Empty unless the log
+    /// is compacted.
     public Set<Long> outOfDate(List<Cell> shown) {
         Set<Long> offsets = new TreeSet<>();
         if (!isCompacted) {
@@ -133,14 +134,15 @@ public record LogRow(
         return offsets;
     }
 
-    /// The cells in a window, with neighbours that look the same without their texts as one run.
+    /// The cells in a window, as runs of adjacent cells that look the same apart from their texts.
     List<Run> runs(OffsetWindow window) {
         List<Run> runs = new ArrayList<>();
         long end = Math.min(window.to(), log.logEndOffset());
         for (Cell cell : cells(window, this::nextChange)) {
             long from = cell.column();
             long to = cell.ghost() == null ? Math.min(end, nextChange(from)) : from + 1;
-            // Truncated records lie below the log, and from its end on beside it.
+            // Break a run at the log's end: truncated records lie below the log before its end, and
+            // beside it after.
             boolean goesOn =
                     !runs.isEmpty()
                             && from != log.logEndOffset()
@@ -153,7 +155,7 @@ public record LogRow(
     /// @param to one past the last column
     record Run(Cell first, long to) {}
 
-    /// @param next the next offset of the log whose cell is needed
+    /// @param next maps an offset to the next offset whose cell is needed
     private List<Cell> cells(OffsetWindow window, LongUnaryOperator next) {
         List<Cell> cells = new ArrayList<>();
         long end = Math.min(window.to(), log.logEndOffset());
@@ -169,7 +171,8 @@ public record LogRow(
         return cells;
     }
 
-    /// Without records, cells change only at the few offsets that the snapshot names.
+    /// The next offset whose cell may look different. Without records, cells change only at the few
+    /// offsets that the snapshot names.
     private long nextChange(long offset) {
         if (records != null || hue == BY_EPOCH) {
             return offset + 1;

@@ -5,11 +5,11 @@ import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.Paint;
 import dev.vitrine.picture.shapes.Palette;
 
-/// The place of one log in a drawing.
+/// The area of a drawing in which one log is drawn.
 ///
-/// @param box of the cells and of the words before and after them
+/// @param box the bounds of the cells and of the labels before and after them
 /// @param on the background
-/// @param signs collects what is drawn, in words
+/// @param signs collects a description of the drawn cells and marks, for the tooltip
 public record LogTrack(
         DrawingBuilder drawing,
         Palette palette,
@@ -17,7 +17,7 @@ public record LogTrack(
         OffsetWindow window,
         Paint on,
         ReplicaWords signs) {
-    /// Cells up to this height have words directly above them.
+    /// Cells up to this height have labels directly above them.
     private static final double CLOSE_WORDS_HEIGHT = 40;
 
     /// The box of a column's cell.

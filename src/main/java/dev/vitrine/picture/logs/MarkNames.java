@@ -9,15 +9,15 @@ import dev.vitrine.picture.shapes.TextStyle;
 
 import org.jspecify.annotations.Nullable;
 
-/// Writes the names of special offsets below a log, each with a sign that points at its offset. A
-/// name that would touch an earlier one moves down a line.
+/// Draws the labels of special offsets below a log, each with a symbol that points at its offset. A
+/// label that would touch an earlier one moves down a line.
 public final class MarkNames {
     public static final double LINE = 15;
 
-    /// The sign of a mark, or of the offset that a group reads next.
+    /// The symbol for a mark, or for the offset that a group reads next.
     public static final String HERE = "▲";
 
-    /// The sign of a committed offset.
+    /// The symbol for a committed offset.
     public static final String COMMITTED = "△";
 
     private static final double SIGN_GAP = 3;
@@ -30,7 +30,7 @@ public final class MarkNames {
     private final TakenPlaces taken;
     private double bottom;
 
-    /// @param room for all names; its height is a multiple of [#LINE]
+    /// @param room the area for all labels; its height is a multiple of [#LINE]
     /// @param on the background
     /// @param style no higher than [#LINE]
     public MarkNames(
@@ -43,12 +43,12 @@ public final class MarkNames {
         this.bottom = room.y();
     }
 
-    /// Writes a text after its sign, or before it if there is no room on the right. A text that has
-    /// room on neither side has no sign.
+    /// Draws a label after the symbol `sign`, or before it if the label does not fit on the right.
+    /// A label that fits on neither side gets no symbol.
     ///
-    /// @param x where the sign points
-    /// @param text empty for a sign alone
-    /// @return its box; null if there is no room for it
+    /// @param x where the symbol points
+    /// @param text empty for a symbol alone
+    /// @return the label's bounds; null if no line has space for it
     public @Nullable Box write(double x, String sign, String text, Colour colour) {
         double signWidth = drawing.width(HERE, TextStyle.MONO);
         double textWidth = drawing.width(text, style);
@@ -76,9 +76,9 @@ public final class MarkNames {
         return box;
     }
 
-    /// Writes a text without a sign, at the left.
+    /// Draws a label without a symbol, at the left.
     ///
-    /// @return its box; null if there is no room for it
+    /// @return the label's bounds; null if no line has space for it
     public @Nullable Box write(String text, Colour colour) {
         Box box = place(room.x(), drawing.width(text, style));
         if (box != null) {
@@ -87,7 +87,7 @@ public final class MarkNames {
         return box;
     }
 
-    /// Takes the first line that is free there.
+    /// Reserves the width at `x` on the first line where it is free. Null if there is no such line.
     private @Nullable Box place(double x, double width) {
         for (int line = 0; line * LINE < room.height() && width <= room.width(); line++) {
             Box box = new Box(x, room.y() + line * LINE, width, LINE);
@@ -101,7 +101,7 @@ public final class MarkNames {
         return null;
     }
 
-    /// The lower end of the names that are written.
+    /// The lower edge of the labels drawn so far.
     public double bottom() {
         return bottom;
     }

@@ -10,15 +10,15 @@ import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.picture.shapes.TextStyle;
 import dev.vitrine.picture.words.TransactionPart;
 
-/// Draws the marker of a transaction in a log: "commit" or "abort". A narrow cell has a disc or a
-/// slashed ring. A tick would say that a group has read it.
+/// Draws the marker of a transaction in a log: "commit" or "abort". A narrow cell gets a disc or a
+/// slashed ring. It gets no tick, because a tick means that a group has read the record.
 final class MarkerSign {
     private static final double RADIUS = 4;
     private static final double SIGN = 12;
 
     private MarkerSign() {}
 
-    /// @param cell of the record
+    /// @param cell the bounds of the marker's cell
     static void draw(DrawingBuilder drawing, Box cell, TransactionPart marker, Paint on) {
         boolean committed = marker == TransactionPart.COMMIT_MARKER;
         Colour colour = committed ? Colour.GOOD : Colour.MUTED;

@@ -19,10 +19,11 @@ import java.util.Map;
 /// Committed records are filled, others have a dashed edge. Lost and truncated records are struck
 /// out. A record of an open transaction has a frame, and one of an aborted transaction has stripes.
 ///
-/// @param outOfDate the offsets whose cells are grey, with the room for words at their foot
+/// @param outOfDate the offsets whose cells are grey, each with the height of the label at the
+///   cell's foot
 /// @param showsValues whether cells have a second line, with the value below the key
-/// @param isByEpoch whether a hue stands for a leader epoch. Truncated records then keep theirs
-/// @param widest no cell has larger letters than this name; may be empty
+/// @param isByEpoch whether a hue stands for a leader epoch. Truncated records then keep their hue
+/// @param widest the name whose font size is the limit for all cells; may be empty
 record NamedCells(
         LogTrack track,
         ReplicaRole role,
@@ -36,12 +37,13 @@ record NamedCells(
     private static final double OFFLINE_SHARE = 0.3;
     private static final double TEXT_HEIGHT = 14;
 
-    /// How much of a leader's cell has the hue for text. White letters are readable on it.
+    /// The share of the hue's text colour in the fill of a leader's cell. White text is readable on
+    /// that fill.
     private static final double DEEP = 0.65;
 
     private static final double OUT_OF_DATE_SHARE = 0.16;
 
-    /// The room for a key and a value.
+    /// The minimum height of a cell that shows a key and a value.
     private static final double TWO_LINES = 30;
 
     /// A row shows its values only if they all fit.
@@ -114,7 +116,9 @@ record NamedCells(
         }
     }
 
-    /// @return whether the cell has both, and room for them
+    /// Draws the key with the value below it.
+    ///
+    /// @return false if it drew nothing, because the cell has no value to show or is too small
     private boolean keyAndValue(Cell cell, Box box, Colour colour, Paint on) {
         DrawingBuilder drawing = track.drawing();
         String value = names.value(cell);
@@ -158,9 +162,9 @@ record NamedCells(
         }
     }
 
-    /// A tombstone has a round top and stands on the ground.
+    /// Draws the background of a cell. A tombstone has a round top and a base line.
     ///
-    /// @return the room for its text
+    /// @return the bounds for the cell's text
     private Box plate(Cell cell, Box box, @Nullable Paint fill, @Nullable Paint edge) {
         Shape.Dash dash = edge == null ? Shape.Dash.SOLID : Shape.Dash.DASHED;
         double width = edge == null ? 0 : EDGE;
@@ -192,7 +196,7 @@ record NamedCells(
         }
     }
 
-    /// The text of the record with a line through it; a cross if there is no text.
+    /// Draws the record's text with a line through it, or a cross if there is no text.
     private void struckOut(Cell cell, Box box) {
         boolean lost = cell.state() == RecordState.LOST;
         boolean hasHue = !lost && isByEpoch && cell.record() != null;

@@ -2,22 +2,22 @@ package dev.vitrine.picture.logs;
 
 import java.util.List;
 
-/// The visible offsets and the places of their columns.
+/// The visible offsets of a log, and the x of each offset's column.
 ///
 /// @param x the left edge of the first column
-/// @param pitch from one column to the next
+/// @param pitch the distance from one column to the next
 /// @param from the offset of the first column
-/// @param airAt the offset that has extra room before it for a line, or [LogRow#NEVER]
+/// @param airAt the offset that has an extra gap before it for a mark's line, or [LogRow#NEVER]
 /// @param breaks the offsets in the window at which another segment's box begins
 public record OffsetWindow(
         double x, double pitch, long from, int columns, long airAt, List<Long> breaks) {
-    /// The extra room for a line between small cells.
+    /// The extra gap for a mark's line between small cells.
     public static final double SPACING = 4;
 
     /// The number of columns at the left whose squares fade if the log has older records.
     public static final int FADED_COLUMNS = 2;
 
-    /// The extra room for all breaks together.
+    /// The extra width for all breaks together.
     public static final double BREAKS_ROOM = 48;
 
     private static final double BREAK_MAX = 16;
@@ -27,13 +27,13 @@ public record OffsetWindow(
         this(x, pitch, from, columns, airAt, List.of());
     }
 
-    /// The same window with room between the segments that begin at these offsets.
+    /// A copy with a gap before each segment that begins at one of these offsets.
     public OffsetWindow brokenAt(List<Long> baseOffsets) {
         List<Long> within = baseOffsets.stream().filter(at -> at > from && at < to()).toList();
         return new OffsetWindow(x, pitch, from, columns, airAt, within);
     }
 
-    /// The extra room at each break.
+    /// The extra width of each break.
     public double breakWidth() {
         return Math.min(BREAK_MAX, Math.floor(BREAKS_ROOM / Math.max(1, breaks.size())));
     }
@@ -77,7 +77,7 @@ public record OffsetWindow(
         return from <= offset && offset < to();
     }
 
-    /// Whether the line before an offset is within.
+    /// Whether the line before an offset lies within the window.
     public boolean showsEdge(long offset) {
         return from <= offset && offset <= to();
     }

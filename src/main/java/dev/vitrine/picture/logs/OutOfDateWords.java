@@ -19,13 +19,13 @@ import java.util.TreeMap;
 public record OutOfDateWords(LogRow row, LogTrack track) {
     private static final double HEIGHT = 16;
 
-    /// For a second line.
+    /// The extra height of a second line.
     private static final double LINE = 14;
 
-    /// What a cell keeps for its key. Lower cells are only grey.
+    /// The height that a cell keeps for its key. Lower cells get no label, and are only grey.
     private static final double KEY_MIN = 16;
 
-    /// How much of each such cell the words take, by offset.
+    /// The height that the label takes of each out-of-date cell, by offset.
     Map<Long, Double> heights() {
         Map<Long, Double> heights = new TreeMap<>();
         for (Range span : spans()) {
@@ -44,7 +44,7 @@ public record OutOfDateWords(LogRow row, LogTrack track) {
         return lines == 0 ? 0 : HEIGHT + (lines - 1) * LINE;
     }
 
-    /// The words on one line or on two; none if they do not fit.
+    /// The label on one line or on two; empty if it does not fit.
     private List<String> lines(Range span) {
         Box cells = new CellSpans(row, track).box(span);
         String whole = say("out of date");

@@ -17,12 +17,13 @@ public enum RecordState {
     /// Deleted by compaction or retention.
     DELETED;
 
-    /// Whether the partition had the record and has dropped it. Another one may have its offset.
+    /// Whether the partition had the record and has dropped it. Another record may have its offset
+    /// now.
     boolean isDropped() {
         return this == LOST || this == TRUNCATED;
     }
 
-    /// What it means; empty for an ordinary record.
+    /// An explanation for the user; empty for a committed record.
     public String text() {
         return switch (this) {
             case COMMITTED -> "";

@@ -13,12 +13,12 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// The short text of a record on its cell, and the long one in its tip.
+/// Formats a record: the short text on its cell, and the long text in its tooltip.
 public final class RecordText {
     private static final String NO_KEY = "–";
     private static final String TOMBSTONE = "(tombstone)";
 
-    /// The dots that fill a value up to its size.
+    /// The dots that pad a value to its size.
     private static final Pattern FILLING = Pattern.compile(" [.…]+$");
 
     /// The end of a serialized number, as in `7 (long)`, or of a wrapped value.
@@ -27,17 +27,18 @@ public final class RecordText {
                     "(?<=\\d) \\((short|int|long|float|double)\\)$| \\((schema id \\d+|payload),"
                             + " #\\p{XDigit}{8}\\)$");
 
-    /// A name in JSON, a line break or a tab; or else a word, which is the group.
+    /// Matches a JSON field name, an escaped line break or tab, or else a word. Only a word is
+    /// captured, as group 1.
     private static final Pattern WORD =
             Pattern.compile(
                     "\"[^\"]*+\"\\s*+:|\\\\[nrt]|"
                             + "((?:[^\\s…·:,;=\"{}\\[\\]\\\\]++|(?<=\\d)[:,](?=\\d))++)");
 
-    /// The id with which a producer of the app begins a value. A program that copies the value
-    /// keeps it.
+    /// The record id with which a producer inside Vitrine begins a value. A program that copies the
+    /// value keeps the id.
     private static final Pattern COPIED_ID = Pattern.compile("^([\\w.-]++)#(\\d{1,18}+) ");
 
-    /// The characters of a key or a value in a tip. A click shows the rest.
+    /// The maximum number of characters of a key or a value in a tooltip. A click shows the rest.
     private static final int TIP_CHARS_MAX = 80;
 
     private RecordText() {}
@@ -61,7 +62,7 @@ public final class RecordText {
         return firstWord(content);
     }
 
-    /// The same for a record that no log has yet.
+    /// The cell text of a record that is in no log yet: its key, its first word, or its number.
     public static String onCell(SentRecord sent) {
         if (!sent.key().isEmpty()) {
             return sent.key();
@@ -81,7 +82,7 @@ public final class RecordText {
         return mayHaveOne ? TYPE.matcher(text).replaceFirst("") : text;
     }
 
-    /// The words of a value, at least one. JSON has only those of its values.
+    /// The words of a value, at least one. JSON field names are omitted.
     static List<String> words(RecordRow row) {
         String value = withoutType(row.value());
         List<String> words =
@@ -93,7 +94,7 @@ public final class RecordText {
         return words.isEmpty() ? List.of(value) : words;
     }
 
-    /// As much of a text as a tip shows.
+    /// Cuts a text to the length that a tooltip shows.
     public static String brief(String text) {
         boolean isLong = text.codePointCount(0, text.length()) > TIP_CHARS_MAX;
         return isLong ? text.substring(0, text.offsetByCodePoints(0, TIP_CHARS_MAX)) + "…" : text;
@@ -122,7 +123,7 @@ public final class RecordText {
         return !row.key().isEmpty() && !row.key().equals(NO_KEY);
     }
 
-    /// Whether the row has the key itself, so that it can be compared with another.
+    /// Whether the row has the complete key, so that the key can be compared with another.
     static boolean hasWholeKey(RecordRow row) {
         return hasKey(row) && !row.key().endsWith("…") && row.timestampMs() >= 0;
     }
@@ -131,7 +132,7 @@ public final class RecordText {
         return row.control() == null && row.value().equals(TOMBSTONE);
     }
 
-    /// The value without the record's id and without the dots that fill it up.
+    /// The value without the record's id. Empty if only padding dots remain.
     public static String content(RecordRow row) {
         String value = row.value();
         String id = row.id() == null ? "" : row.id().toString();
@@ -141,12 +142,12 @@ public final class RecordText {
         return plain.chars().allMatch(letter -> letter == '.' || letter == '…') ? "" : plain;
     }
 
-    /// The content without the dots that bring a record to its size.
+    /// The content without the dots that pad the record to its size.
     public static String withoutFilling(RecordRow row) {
         return FILLING.matcher(content(row)).replaceFirst("");
     }
 
-    /// Whether two records have the same key and the same content, and it is not empty.
+    /// Whether two records have the same key and the same non-empty content.
     public static boolean saySame(RecordRow one, RecordRow other) {
         String content = withoutFilling(one);
         return !content.isEmpty()
@@ -154,19 +155,19 @@ public final class RecordText {
                 && content.equals(withoutFilling(other));
     }
 
-    /// Whether a program has copied the key and the value of one of the app's records. Its cell
-    /// looks like that of the original.
+    /// Whether an external program has copied the key and the value of one of Vitrine's records.
+    /// The copy's cell looks like the original's.
     static boolean isCopy(RecordRow row) {
         return row.isFromOutside() && hasKey(row) && COPIED_ID.matcher(row.value()).find();
     }
 
-    /// The record of the app whose value a program has copied; null for none.
+    /// The id of Vitrine's record whose value a program has copied; null for none.
     public static @Nullable RecordId originalOf(RecordRow row) {
         Matcher id = COPIED_ID.matcher(row.value());
         return id.find() ? new RecordId(id.group(1), Long.parseLong(id.group(2))) : null;
     }
 
-    /// What a large cell shows below the key; empty for nothing.
+    /// The value that a large cell shows below the key; empty for none.
     public static String belowKey(RecordRow row) {
         if (row.control() != null || !hasKey(row)) {
             return "";
@@ -176,7 +177,7 @@ public final class RecordText {
         return isTombstone(row) ? say("no value") : FILLING.matcher(content).replaceFirst("");
     }
 
-    /// `key Ann, "2 pizzas"`
+    /// The record as text for a tooltip: `key Ann, "2 pizzas"`.
     public static String inTip(RecordRow row) {
         if (row.control() != null) {
             return say("a control record, which consumers do not get");

@@ -3,7 +3,7 @@ package dev.vitrine.picture.logs;
 import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 
-/// What a replica is to its partition. It decides how strong the colour of its log is.
+/// The role of a replica in its partition. The role decides how strong the colour of the log is.
 public enum ReplicaRole {
     LEADER,
     IN_SYNC,

@@ -8,8 +8,8 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// The meaning of a replica's signs, in the words of the legend. The code that draws a sign adds
-/// its text here, so that the description always matches the picture.
+/// Collects the meanings of a replica's signs, in the wording of the legend. The code that draws a
+/// sign adds its text here, so that the description always matches the picture.
 public final class ReplicaWords {
     public static final String LEADS = english("leader");
     public static final String FOLLOWS = english("follower");
@@ -27,8 +27,8 @@ public final class ReplicaWords {
         words.add(sign);
     }
 
-    /// Adds the meaning of a cell's look. The other looks belong to a whole replica, whose role
-    /// explains them.
+    /// Adds the meaning of a cell's state and of its part in a transaction. Other styles apply to a
+    /// whole replica, whose role explains them.
     void add(Cell cell) {
         switch (cell.state()) {
             case UNCOMMITTED, DIVERGED -> add(NOT_READABLE);
@@ -44,7 +44,7 @@ public final class ReplicaWords {
         }
     }
 
-    /// Such as `leader · not committed`.
+    /// Such as `leader · not readable yet`.
     @Override
     public String toString() {
         return words.stream().map(Texts::say).collect(Collectors.joining(" · "));

@@ -16,12 +16,12 @@ import java.util.List;
 /// Draws a box around the cells of each segment, before the cells are drawn. A full segment is
 /// closed, and the active one is open at the right.
 ///
-/// @param top of the boxes; their captions are there
-/// @param bottom of the boxes
-/// @param isCompacted whether the active segment says that compaction leaves it out
+/// @param top the upper edge of the boxes, where their captions are
+/// @param bottom the lower edge of the boxes
+/// @param isCompacted whether the active segment's caption says that compaction skips it
 public record SegmentBoxes(
         LogRow row, LogTrack track, double top, double bottom, boolean isCompacted) {
-    /// The height of a caption, with the room below it.
+    /// The height of a caption, with the gap below it.
     public static final double CAPTION = 24;
 
     private static final double PADDING_MAX = 6;
@@ -29,10 +29,10 @@ public record SegmentBoxes(
     private static final double EDGE = 1.5;
     private static final double WASH = 0.07;
 
-    /// The minimum number of places in the active segment, if the row has room.
+    /// The minimum number of cells in the active segment, if they fit into the row.
     private static final int ACTIVE_PLACES = 3;
 
-    /// One past the last place of the active segment.
+    /// One past the offset of the active segment's last cell, filled or empty.
     public long end() {
         long base = row.log().segments().getLast();
         long end = Math.max(row.log().logEndOffset() + 1, base + ACTIVE_PLACES);

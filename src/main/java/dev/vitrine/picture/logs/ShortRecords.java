@@ -5,8 +5,9 @@ import dev.vitrine.run.RecordRow;
 import java.util.List;
 import java.util.Map;
 
-/// The keys and values of a table of records. Those from outside are shortened so that they differ;
-/// the others begin with their ids.
+/// Shortened keys and values for a table of records. Those of external clients are shortened so
+/// that they still differ. Vitrine's own records stay as they are, because they begin with their
+/// ids.
 public record ShortRecords(Map<String, String> keys, Map<String, String> values) {
     public static ShortRecords of(List<RecordRow> rows, DistinctTexts key, DistinctTexts value) {
         List<RecordRow> outside = rows.stream().filter(RecordRow::isFromOutside).toList();

@@ -12,7 +12,7 @@ import dev.vitrine.picture.words.TransactionPart;
 /// Committed records are solid, others open. The cells of out-of-sync and stopped replicas are
 /// hatched. Lost and truncated records are crossed, and those of an open transaction have bars.
 record SmallCells(LogTrack track, ReplicaRole role) {
-    /// The strength of the first cell of a log that has older records.
+    /// The colour strength of the first cell of a log that has older records.
     static final double FADE = 0.3;
 
     private static final double HATCH_SHARE = 0.85;
@@ -20,10 +20,10 @@ record SmallCells(LogTrack track, ReplicaRole role) {
     /// A piece of a bar is at least this wide.
     private static final double PIECE_MIN = 3;
 
-    /// Draws neighbours that look like one cell.
+    /// Draws `count` adjacent cells that all look like `cell`.
     ///
-    /// @param first the box of the first
-    /// @param strength of the colour, up to 1
+    /// @param first the bounds of the first cell
+    /// @param strength the strength of the colour, up to 1
     void draw(Cell cell, Box first, int count, double strength) {
         DrawingBuilder drawing = track.drawing();
         double pitch = track.window().pitch();

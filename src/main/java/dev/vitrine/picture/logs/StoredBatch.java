@@ -12,13 +12,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/// The neighbouring cells of one batch. The batch may have more records than these.
+/// The adjacent cells of one record batch. The batch may have more records than cells.
 ///
 /// @param first the first offset of the batch
 /// @param to exclusive
-/// @param cellBytes of the records in these cells, before compression
+/// @param cellBytes the size of the records in these cells, before compression
 public record StoredBatch(long first, RecordRow.Size size, long from, long to, long cellBytes) {
-    /// What a batch has besides its records. It is never compressed.
+    /// The size of a batch's header, which is never compressed.
     public static final int HEADER_BYTES = 61;
 
     private static final double PEN = 1.5;
@@ -26,7 +26,7 @@ public record StoredBatch(long first, RecordRow.Size size, long from, long to, l
     private static final RecordRow.Size UNKNOWN =
             new RecordRow.Size(0, 0, 0, BatchSettings.UNCOMPRESSED);
 
-    /// Truncated records, markers and unknown records belong to none.
+    /// Groups cells by batch. Truncated records, markers and unknown records belong to no batch.
     public static List<StoredBatch> of(List<Cell> cells) {
         List<StoredBatch> batches = new ArrayList<>();
         for (Cell cell : cells) {
@@ -70,7 +70,8 @@ public record StoredBatch(long first, RecordRow.Size size, long from, long to, l
         return BatchSettings.compresses(size.compression());
     }
 
-    /// Its size without compression. Records without a cell count like the others.
+    /// The batch's size without compression. Records without a cell are assumed to have the average
+    /// size of the others.
     public long plainBytes() {
         return isCompressed()
                 ? HEADER_BYTES + cellBytes * records() / (to - from)

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The records that were truncated from a log, and where they are drawn.
 ///
-/// @param place the column of the first one, counted like offsets
-/// @param isBelowOffsets whether they lie below the numbers of their offsets, with their names
+/// @param place the column of the first truncated record, counted like offsets
+/// @param isBelowOffsets whether the records are drawn with their names, below the offset numbers
 public record Truncation(Ghost ghost, long place, boolean isBelowOffsets) {
     /// How long truncated records are shown at least.
     public static final long FRESH_MS = 3_000;
@@ -18,22 +18,26 @@ public record Truncation(Ghost ghost, long place, boolean isBelowOffsets) {
     /// Lost records stay until their log has grown this far past them.
     private static final int LOST_STAY = 20;
 
-    /// The columns that a row keeps free for them. The least has room for their label.
+    /// The minimum and maximum number of columns that a row reserves for truncated records. Their
+    /// label fits into the minimum.
     private static final int ROOM_MIN = 3;
 
     private static final int ROOM_MAX = 8;
 
-    /// In the columns of their offsets, below the records that have these offsets now.
+    /// Places the records in the columns of their offsets, below the records that have these
+    /// offsets now.
     public static Truncation atItsOffsets(Ghost ghost) {
         return new Truncation(ghost, ghost.range().from(), false);
     }
 
-    /// The same for a row of named cells that has a free line below its offsets.
+    /// Places the records in their columns below the offset numbers, for a row of named cells that
+    /// has a free line there.
     public static Truncation belowItsOffsets(Ghost ghost) {
         return new Truncation(ghost, ghost.range().from(), true);
     }
 
-    /// After the last record of the log, because other records may have their offsets now.
+    /// Places the records after the end of the log, because other records may have their offsets
+    /// now.
     public static Truncation afterTheEnd(Ghost ghost, ReplicaView log) {
         return new Truncation(ghost, Math.max(log.logEndOffset(), ghost.range().from()), false);
     }
@@ -53,12 +57,13 @@ public record Truncation(Ghost ghost, long place, boolean isBelowOffsets) {
         return nowMs - ghost.atMs() < FRESH_MS;
     }
 
-    /// Lost records stay while their offsets are among the newest. The others stay until something
-    /// later happens in the partition.
+    /// Whether a truncation is still shown. Lost records stay while their offsets are among the
+    /// newest. Other records stay until a log of the partition grows past them, or is truncated
+    /// further on.
     private static boolean stays(Ghost ghost, ReplicaView log, PartitionView partition) {
         Range range = ghost.range();
         if (log.logEndOffset() < range.from()) {
-            // The log was emptied or cut again, and no longer reaches their place.
+            // The log was emptied or truncated again, and no longer reaches these offsets.
             return false;
         }
         if (!ghost.lost().isEmpty()) {
@@ -93,7 +98,7 @@ public record Truncation(Ghost ghost, long place, boolean isBelowOffsets) {
         return reach;
     }
 
-    /// One past the column of the last one.
+    /// One past the column of the last truncated record.
     long end() {
         return place + ghost.range().size();
     }

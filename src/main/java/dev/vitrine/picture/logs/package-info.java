@@ -1,19 +1,19 @@
 /// The drawing of one replica's log. The stage, in free play and in lessons, and the view *Logs*
-/// all use it. They decide where a log is and which offsets it shows; this package decides how it
-/// looks. It uses no JavaFX.
+/// all use this package. They decide where a log is and which offsets it shows; this package
+/// decides how it looks. It uses no JavaFX.
 ///
 /// Read it in this order:
 ///
-/// 1. [LogRow]: what there is to draw. It computes a [Cell] with its [RecordState] for each offset,
-///    from a [ReplicaRole] and what [LogRecords] knows. It has [Truncation]s and [LogMark]s.
-/// 2. [OffsetWindow]: the place of each offset. Its pitch decides the [Detail]. A [LogTrack] is a
+/// 1. [LogRow]: the model of a log. It computes a [Cell] with its [RecordState] for each offset,
+///    from a [ReplicaRole] and the [LogRecords]. It has [Truncation]s and [LogMark]s.
+/// 2. [OffsetWindow]: the x of each offset. Its pitch decides the [Detail]. A [LogTrack] is a
 ///    window in a drawing.
 /// 3. [LogDrawing]: draws a row on a track, with `SmallCells` for bars and squares, and
 ///    `NamedCells` for cells with a text ([RecordText], [CellLabel], and `CellNames` with
 ///    [DistinctTexts] for records that begin alike)
-/// 4. [LogLabels]: the numbers and words around the cells; [MarkNames]: the names of special
-///    offsets below them
+/// 4. [LogLabels]: the labels around the cells; [MarkNames]: the labels of special offsets below
+///    them
 /// 5. [SegmentBoxes], [EmptyPlaces], [DeletedPlaces], [OutOfDateWords]: signs that span several
 ///    named cells, with `CellSpans`. A [StoredBatch] has the cells of one batch
-/// 6. [ReplicaWords]: what was drawn, in words; [LogElements]: the same for the mouse
+/// 6. [ReplicaWords]: a description of the drawn signs; [LogElements]: the elements for the mouse
 package dev.vitrine.picture.logs;

@@ -18,26 +18,27 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// Moves one layer of the stage from any drawing to the next, by the [ShapeKey]s of its shapes. A
-/// shape that both drawings have moves and changes its colour. The others fade: first the old ones
-/// out, and then the new ones in.
+/// Animates one layer of the stage from any drawing to the next, matching shapes by their
+/// [ShapeKey]s. A shape that both drawings have moves and changes its colour. The others fade:
+/// first the old ones out, and then the new ones in.
 ///
-/// Each shape has its own start. So a change in the middle of a movement begins where the shape is,
-/// and does not disturb the others.
+/// Each shape has its own start time. So a change during an animation begins at the shape's current
+/// position, and does not disturb the other shapes.
 final class MovingShapes {
 
-    /// The shares of the time at which old shapes have gone, and new ones begin to come.
+    /// The shares of the animation's time at which old shapes have faded out, and new ones begin to
+    /// fade in.
     private static final double FADED_OUT = 0.3;
 
     private static final double FADES_IN = 0.55;
 
-    /// A number beside a word. Its text stays the same text when it changes.
+    /// Matches a number beside a word. A label keeps its identity when only such a number changes.
     private static final Pattern COUNT = Pattern.compile("(?<= )\\d[\\d.]*|^\\d+(?= )");
 
-    /// One shape of a thing.
+    /// Identifies a shape across drawings. `thing` is the id of the shape's key.
     ///
     /// @param kind the text of a label, the glyph of an icon, or else the class of the shape
-    /// @param number among the shapes of this thing and kind
+    /// @param number counts the shapes with the same key and kind
     private record Id(String thing, Object kind, int number) {}
 
     private record Time(long beganMs, long lengthMs) {
@@ -50,14 +51,16 @@ final class MovingShapes {
     /// @param from null for a shape that fades in
     private record Movement(@Nullable Shape from, Time time) {}
 
-    /// @param after the shape that it lay on; null for the lowest place
+    /// A shape that fades out.
+    ///
+    /// @param after the shape just below it in paint order; null if it is the lowest
     private record Leaving(Id id, Shape shape, @Nullable Id after, Time time) {}
 
     private record ElementMovement(Box from, Time time) {}
 
     private Drawing goal = Drawing.EMPTY;
 
-    /// Those of the goal's shapes, while something moves.
+    /// The ids of the goal's shapes, in order. Valid only during an animation.
     private List<Id> ids = List.of();
 
     private Map<Id, Movement> movements = new HashMap<>();
@@ -85,7 +88,7 @@ final class MovingShapes {
         }
     }
 
-    /// Begins to move each shape that is different in a drawing.
+    /// Begins to animate each shape that is different in the new drawing.
     void moveTo(Drawing there, long frameMs, long lengthMs) {
         Time time = new Time(frameMs, lengthMs);
         List<Id> oldIds = isMoving() ? ids : idsOf(goal);
@@ -101,7 +104,8 @@ final class MovingShapes {
             Shape old = oldGoals.remove(id);
             Movement running = movements.get(id);
             if (old == null && id.kind instanceof Shape.Glyph && oldThings.contains(id.thing)) {
-                // The symbol of a new state comes with its colour, which some eyes cannot see.
+                // Show the icon of a new state at once, because some users cannot see the change of
+                // colour.
                 leaving.removeIf(each -> each.id.equals(id));
             } else if (old == null) {
                 next.put(id, new Movement(takeBack(id), time));
@@ -118,7 +122,8 @@ final class MovingShapes {
         goal = there;
     }
 
-    /// A shape that returns while it fades out comes from its old place. Null for a new shape.
+    /// Cancels a shape's fade-out, and returns the shape, so that it moves on from its old
+    /// position. Null for a new shape.
     private @Nullable Shape takeBack(Id id) {
         Leaving back = leaving.stream().filter(each -> each.id.equals(id)).findFirst().orElse(null);
         leaving.remove(back);
@@ -203,7 +208,7 @@ final class MovingShapes {
                 keys);
     }
 
-    /// Null for a shape that has not begun to fade in.
+    /// The shape as it is drawn in this frame. Null for a shape that has not begun to fade in.
     private static @Nullable Shape shown(Shape goal, @Nullable Movement movement, long frameMs) {
         if (movement == null || movement.from != null) {
             return place(goal, movement, frameMs);
@@ -223,7 +228,8 @@ final class MovingShapes {
         return all;
     }
 
-    /// A shape that belongs to no thing stays only if nothing about it changes.
+    /// The `kind` of a shape's id. A shape without a key is its own kind, so it stays only if
+    /// nothing about it changes.
     private static Object kindOf(Shape shape, String thing) {
         if (thing.isEmpty()) {
             return shape;

@@ -9,10 +9,10 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// A shape on the way from its old form to its new one.
+/// Interpolates between the old and the new form of a shape.
 final class ShapeBetween {
 
-    /// Colours change faster than places, so that a new state is seen at once.
+    /// Colours change faster than positions, so that a new state is seen at once.
     private static final double COLOUR_MS = 150;
 
     private final double moved;
@@ -23,7 +23,7 @@ final class ShapeBetween {
         coloured = Math.min(1, way * lengthMs / COLOUR_MS);
     }
 
-    /// @param way the share of the time, 0 to 1
+    /// @param way the elapsed share of the animation's time, 0 to 1
     static Shape of(Shape was, Shape is, double way, long lengthMs) {
         return new ShapeBetween(way, lengthMs).shape(was, is);
     }
@@ -124,7 +124,8 @@ final class ShapeBetween {
         return from + (to - from) * moved;
     }
 
-    /// The path with fewer points repeats its last one.
+    /// Interpolates the coordinates of two paths. The path with fewer points repeats its last
+    /// point.
     private List<Double> at(List<Double> from, List<Double> to) {
         return IntStream.range(0, Math.max(from.size(), to.size()))
                 .mapToObj(i ->

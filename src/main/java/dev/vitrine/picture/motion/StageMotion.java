@@ -22,12 +22,12 @@ import java.util.Set;
 /// A record that arrives, or a number that changes, is shown at once.
 public final class StageMotion {
 
-    /// How long a movement takes, and one to another zoom level.
+    /// The duration of a movement. `ZOOM_MS` applies to a change of zoom level.
     static final long LENGTH_MS = 450;
 
     private static final long ZOOM_MS = 600;
 
-    /// A smaller change of place is not worth a movement.
+    /// A smaller change of position or size starts no animation.
     private static final double STEP_MIN = 3;
 
     private static final Set<Role> CARDS =
@@ -43,7 +43,7 @@ public final class StageMotion {
     private boolean movesLanes;
     private double slowdown = 1;
 
-    /// Slow at both ends.
+    /// Eases in and out (smoothstep).
     static double eased(double way) {
         double share = Math.clamp(way, 0, 1);
         return share * share * (3 - 2 * share);
@@ -63,13 +63,13 @@ public final class StageMotion {
         return below.isMoving() || above.isMoving();
     }
 
-    /// Whether brokers or rows are on their way. The lanes of records are then not where they are
-    /// drawn.
+    /// Whether brokers or rows are moving. The lanes of records then do not match the drawn
+    /// positions.
     public boolean movesLanes() {
         return movesLanes && isMoving();
     }
 
-    /// The stage is empty, so the next drawing comes from nowhere.
+    /// Empties the stage, so that the next drawing appears without an animation.
     public void clear() {
         newest = null;
         below.jumpTo(Drawing.EMPTY);
@@ -153,7 +153,7 @@ public final class StageMotion {
         return false;
     }
 
-    /// The brokers with their places, and the replicas.
+    /// A value to compare layouts by: the x of each broker, and the id of each replica.
     private static List<Object> places(Drawing drawing) {
         return drawing.elements().stream()
                 .filter(each -> each.role() == Role.BROKER || each.role() == Role.REPLICA)

@@ -1,2 +1,2 @@
-/// Moves the stage from one layout to the next.
+/// Animates the stage from one layout to the next.
 package dev.vitrine.picture.motion;

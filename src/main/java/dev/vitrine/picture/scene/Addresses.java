@@ -14,12 +14,13 @@ import dev.vitrine.model.projection.snapshot.Subject;
 import java.util.List;
 import java.util.Optional;
 
-/// What the signs of addresses need to know about a producer.
+/// Answers questions about the broker addresses that a producer knows, for the signs that show
+/// them.
 public record Addresses(StageScene scene, ClientView producer) {
     static final String BOOTSTRAP = "bootstrap.servers";
 
-    /// The broker whose address it started with, if that was its only one and the stage shows it. A
-    /// step with references shows it only for the producers that it names.
+    /// The producer's bootstrap broker, if it has only one and the stage shows that sign. A step
+    /// with references shows the sign only for the producers that it names.
     public Optional<NodeView> bootstrap() {
         StageOptions options = scene.options();
         Subject subject = new Subject.OfClient(producer.name());
@@ -41,7 +42,7 @@ public record Addresses(StageScene scene, ClientView producer) {
         return "127.0.0.1:" + port;
     }
 
-    /// The leaders in its metadata.
+    /// The partition leaders in the producer's metadata.
     public List<Leader> leaders() {
         ClientMetadata metadata = scene.snapshot().metadataOf(producer.name());
         return metadata == null
@@ -49,8 +50,8 @@ public record Addresses(StageScene scene, ClientView producer) {
                 : metadata.leaders().stream().filter(leader -> leader.node() >= 0).toList();
     }
 
-    /// The partitions that it cannot reach on a broker, because the broker advertises a wrong
-    /// address. None while it has nothing to send, or a broker has its records.
+    /// The partitions that the producer cannot reach on a broker, because the broker advertises a
+    /// wrong address. Empty while the producer has nothing to send, or waits for a broker's answer.
     public List<TopicPartition> unreachable(int node) {
         NodeView broker = scene.snapshot().node(node);
         Produced totals = producer.produced();

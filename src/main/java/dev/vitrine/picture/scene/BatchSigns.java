@@ -9,15 +9,15 @@ import dev.vitrine.model.projection.snapshot.Subject;
 
 import java.util.List;
 
-/// Decides which signs of batching the stage shows. They take much room, so a lesson has them only
-/// where batches are its subject.
+/// Decides which signs of batching the stage shows. They take much space, so a lesson has them only
+/// where it is about batches.
 public record BatchSigns(StageScene scene) {
 
-    /// A batch that waits so long is there long enough to be read.
+    /// The minimum `linger.ms` at which a waiting batch is visible long enough to be read.
     private static final long READABLE_MS = 1_000;
 
-    /// Whether a text refers to one of the signs. In a lesson without references the settings of
-    /// the producers tell.
+    /// Whether the lesson is about batches: a text of the chapter refers to a sign of batching. In
+    /// a lesson without references, the producers' settings decide.
     public boolean areTheSubject() {
         StageOptions options = scene.options();
         if (!options.isLesson()) {
@@ -30,7 +30,8 @@ public record BatchSigns(StageScene scene) {
                 && settings().stream().anyMatch(each -> !each.texts().isEmpty());
     }
 
-    /// Whether the cards have the settings: also where only they tell producers apart.
+    /// Whether the cards show the batch settings. They also do if the producers differ in these
+    /// settings, and lingering has been explained.
     public boolean showsSettings() {
         StageOptions options = scene.options();
         return areTheSubject()

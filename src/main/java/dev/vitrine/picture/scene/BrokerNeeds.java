@@ -27,7 +27,9 @@ final class BrokerNeeds {
 
     private BrokerNeeds() {}
 
-    /// @param actions with those of earlier chapters, because a fault lasts
+    /// Whether the chapter needs brokers on the stage.
+    ///
+    /// @param actions including those of earlier chapters, because a fault lasts
     static boolean exist(List<Step> steps, List<Reference> references, List<Action> actions) {
         return references.stream().anyMatch(BrokerNeeds::namesBroker)
                 || actions.stream().anyMatch(BrokerNeeds::actsOnBroker)
@@ -39,7 +41,7 @@ final class BrokerNeeds {
                 || reference.things().stream().anyMatch(BrokerNeeds::isBroker);
     }
 
-    /// Only a broker can be unknown until the lesson plays.
+    /// A target that is unknown until the lesson plays is always a broker.
     private static boolean isBroker(Target target) {
         return !(target instanceof Target.OfThing(Subject thing)) || isBroker(thing);
     }

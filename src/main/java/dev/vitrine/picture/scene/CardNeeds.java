@@ -15,9 +15,9 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.ToIntFunction;
 
-/// What the steps of a chapter will add to the cards of clients and to the frames of groups: the
-/// notes that their texts refer to, and the buttons of their turns. The heights are estimates,
-/// because the words of a note depend on the cluster.
+/// Estimates the height that a chapter's steps will add to the cards of clients and to the frames
+/// of groups: for the notes that their texts refer to, and the buttons of their turns. The heights
+/// are estimates, because the text of a note depends on the cluster.
 ///
 /// @param withTables the clients that get a database
 public record CardNeeds(List<OfStep> steps, Set<String> withTables) {
@@ -27,14 +27,14 @@ public record CardNeeds(List<OfStep> steps, Set<String> withTables) {
     private static final int LINE = 17;
     private static final int PILL = 22;
 
-    /// Notes in their boxes.
+    /// The heights of notes, including their boxes.
     private static final int ONE_LINE = 28;
 
     private static final int TWO_LINES = 45;
     private static final int FOUR_LINES = 79;
     private static final int TABLE = 165;
 
-    /// @param pressed the things that the student acts on
+    /// @param pressed the subjects that the student acts on
     record OfStep(List<Reference> references, List<Subject> pressed) {}
 
     /// @param earlier the actions before the chapter
@@ -71,7 +71,7 @@ public record CardNeeds(List<OfStep> steps, Set<String> withTables) {
         return most(List.of(new Subject.OfClient(name)), sign -> pixels(sign, SignPlace.PRODUCER));
     }
 
-    /// The same for a consumer.
+    /// The most pixels that one step adds to the card of a consumer.
     public int ofConsumer(ConsumerPlan plan) {
         // A static member always has its tag, so a reference adds only a line.
         boolean hasTag = plan.settings().containsKey(Membership.INSTANCE_ID);
@@ -80,7 +80,7 @@ public record CardNeeds(List<OfStep> steps, Set<String> withTables) {
                 sign -> hasTag && sign == Sign.NAME_TAG ? LINE : pixels(sign, SignPlace.CONSUMER));
     }
 
-    /// The same for the foot of a group's frame.
+    /// The most pixels that one step adds to the foot of a group's frame.
     public int ofGroup(String name) {
         return most(List.of(new Subject.OfGroup(name)), sign -> pixels(sign, SignPlace.GROUP));
     }
@@ -100,7 +100,9 @@ public record CardNeeds(List<OfStep> steps, Set<String> withTables) {
         };
     }
 
-    /// @param names the thing itself first
+    /// The most pixels that one step adds for notes and a button.
+    ///
+    /// @param names the subjects by which a reference can mean the card, its own subject first
     private int most(List<Subject> names, ToIntFunction<Sign> height) {
         int most = 0;
         for (OfStep step : steps) {
@@ -120,7 +122,8 @@ public record CardNeeds(List<OfStep> steps, Set<String> withTables) {
         return most;
     }
 
-    /// A reference without a client or a group means each of them.
+    /// Whether a reference may mean one of the subjects. A reference that names no client or group
+    /// means all, unless it refers to an ACL.
     private static boolean mayMean(Reference reference, List<Subject> names) {
         List<Subject> named =
                 reference.subjects().stream()

@@ -23,12 +23,13 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// What a chapter will show until its end. The stage makes room for it from the first step on, so
-/// that nothing moves later. It comes from the lesson file, and not from the cluster.
+/// The content that a chapter will show by its end. The stage reserves space for it from the first
+/// step on, so that nothing moves later. The values come from the lesson file, and not from the
+/// cluster.
 ///
-/// @param references those of all its steps
-/// @param terms those that the lesson has introduced by its end
-/// @param producers those that run at some time of the chapter, like `consumers`
+/// @param references the references of all its steps
+/// @param terms the terms that the lesson has introduced by the chapter's end
+/// @param producers the producers that run at some time of the chapter; likewise `consumers`
 /// @param needsBrokers whether it matters which broker has a log. In a diagnosis each broker may be
 ///   the cause
 /// @param movesReplicas whether a broker may get a replica that it has not had
@@ -49,7 +50,7 @@ public record ChapterNeeds(
         boolean hasRights,
         boolean isAboutAcks,
         long stepsWithControllers) {
-    /// Only the present state counts.
+    /// Reserves nothing, so only the present state decides the layout.
     public static final ChapterNeeds NONE = of(Lesson.Picture.AUTO);
 
     public static ChapterNeeds of(Lesson.Picture picture) {
@@ -74,7 +75,8 @@ public record ChapterNeeds(
         Lesson.Chapter chapter = lesson.chapters().get(index);
         Lesson soFar = lesson.withChapters(lesson.chapters().subList(0, index + 1));
         List<Action> actions = new ArrayList<>(soFar.actions());
-        // What the student sends after the last step may scroll.
+        // Reserve no cells for records that the student sends after the last step. The logs may
+        // scroll then.
         int ofSteps = actions.size();
         List<Reference> references = new ArrayList<>(lesson.referencesOfResults());
         chapter.steps().forEach(step -> references.addAll(step.guidance().references()));
@@ -154,8 +156,8 @@ public record ChapterNeeds(
         return Math.max(0, more);
     }
 
-    /// The producers or consumers of some topics that the fullest step has. A consumer counts only
-    /// if a text refers to it.
+    /// The names of the matching topics' producers or consumers, in the step that has the most of
+    /// them. A consumer counts only if a text refers to it.
     public List<String> clientsAtOnce(boolean produce, Predicate<String> topics) {
         Stream<String> names =
                 produce
@@ -173,13 +175,13 @@ public record ChapterNeeds(
         return references.stream().anyMatch(each -> each.subjects().contains(thing));
     }
 
-    /// Whether a text refers to a thing, or to a sign of it.
+    /// Whether a text refers to the subject, or to one of its signs.
     boolean refersTo(Subject thing) {
         return refersTo(references, thing);
     }
 
-    /// Whether it is about transactions, and has two groups. A sentence then often compares what
-    /// they get, with a reference to only one of them.
+    /// Whether the chapter is about transactions, and has two groups. A sentence then often
+    /// compares the records that they get, with a reference to only one of them.
     public boolean comparesGroups() {
         return references.stream().anyMatch(each -> each.has(SignTrait.BRINGS_BOTH_GROUPS))
                 && consumers.stream().map(ConsumerPlan::group).distinct().count() == 2;

@@ -13,7 +13,7 @@ import java.util.List;
 /// the group's colour. All producers have one quiet colour. No client has the hue of one of the
 /// first partitions, and none is near a colour of trouble.
 public final class ClientColours {
-    /// @param fill for marks
+    /// @param fill the colour for marks
     public record Pair(Colour fill, Colour text) {}
 
     private static final List<Pair> READERS = List.of(hue(5), own(Colour.CYAN), own(Colour.PLUM));
@@ -32,7 +32,7 @@ public final class ClientColours {
         return READERS.get(Math.floorMod(group.ordinal(), READERS.size()));
     }
 
-    /// The colour for texts; grey for a client that has no number.
+    /// The colour for texts about a client; grey for a client that has no ordinal.
     public static Colour colour(StageClient client) {
         GroupView group = client.group();
         return group != null ? colour(group) : colour(client.view());

@@ -22,10 +22,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Where the clients really send and fetch, and what keeps their records from getting through. Of a
-/// client from outside it knows only what the brokers saw.
+/// Finds the brokers that clients really send to and fetch from, and the cuts and errors that stop
+/// their records. For an external client, only the requests that the brokers saw are known.
 public final class ClientTraffic {
-    /// How long an error counts. Clients try again within a second.
+    /// How long an error is shown. Clients retry within a second.
     private static final long ERROR_MS = 3_000;
 
     private final StageScene scene;
@@ -34,8 +34,8 @@ public final class ClientTraffic {
 
     /// The traffic of one client for one partition.
     ///
-    /// @param node the broker at its end; -1 for none
-    /// @param error of that broker's answer to the newest records; null for none
+    /// @param node the broker at the wire's end; -1 for none
+    /// @param error the error in that broker's answer to the newest records; null for none
     public record Wire(
             String client,
             TopicPartition id,
@@ -50,7 +50,8 @@ public final class ClientTraffic {
         this.now = scene.snapshot();
     }
 
-    /// A producer that has nothing to send asks for the leader when it sends again.
+    /// A producer's wire to a partition. An idle producer's wire goes to the current leader,
+    /// because it asks for the leader when it sends again.
     public Wire ofProducer(ClientView client, PartitionView partition) {
         TopicPartition id = partition.id();
         OutsideClient seen = client.outside();
@@ -81,7 +82,8 @@ public final class ClientTraffic {
         return new Wire(client.name(), partition.id(), false, node, isCut(client, node), null);
     }
 
-    /// A broker that knows that it does not lead sends the client on.
+    /// The broker that an external client asked last, if that broker still believes that it leads.
+    /// Otherwise the leader, because the broker redirects the client.
     private static int lastAsked(Map<TopicPartition, Integer> brokers, PartitionView partition) {
         int node = brokers.getOrDefault(partition.id(), partition.leader());
         return partition.past().selfLeaders().contains(node) ? node : partition.leader();
@@ -111,7 +113,8 @@ public final class ClientTraffic {
                 && obstacles.isCut(NumberedName.endOf(client.name()), LinkEnd.of(node));
     }
 
-    /// Its records without an acknowledgement; 0 while they are on their normal way.
+    /// The number of the client's overdue records without an acknowledgement; 0 while they are on
+    /// time.
     public int pending(ClientView client, TopicPartition id) {
         return overdue(client)
                 .filter(each ->
@@ -120,7 +123,7 @@ public final class ClientTraffic {
                 .sum();
     }
 
-    /// Whether its call of `send()` does not return.
+    /// Whether the client's call of `send()` blocks.
     public boolean isBlocked(ClientView client) {
         return overdue(client).anyMatch(each -> each.partition() == PendingRecords.UNKNOWN);
     }
@@ -131,7 +134,7 @@ public final class ClientTraffic {
                 .filter(each -> client.isHere() && Delivery.isOverdue(each, nowMs));
     }
 
-    /// Whether the newest answer for one of its partitions has such an error.
+    /// Whether the newest answer for one of the client's partitions has such an error.
     public boolean has(ClientView client, ErrorLook error) {
         return errors(client).values().stream()
                 .anyMatch(each -> ErrorLook.of(each.error()) == error);
@@ -165,7 +168,8 @@ public final class ClientTraffic {
         return failed;
     }
 
-    /// Only the first error of an answer is known, and not its partition.
+    /// Whether an answer's error certainly concerns the partition. Only the first error of an
+    /// answer is known, and not its partition.
     private boolean isCertainlyAbout(Snapshot.Message refusal, TopicPartition id) {
         PartitionView partition = now.partition(id);
         return refusal.about().size() == 1

@@ -4,7 +4,7 @@ import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.picture.shapes.NumberFormats;
 
-/// Limits and waits as the stage writes them.
+/// Formats durations for the stage.
 public final class Durations {
     private static final long SECOND_MS = 1_000;
 

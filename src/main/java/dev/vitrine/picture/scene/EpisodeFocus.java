@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 import java.util.EnumSet;
 import java.util.Set;
 
-/// Decides how the stage differs while it shows a phase: things that take part get details, and the
-/// others get no new ones.
+/// Decides how the stage differs while it shows a phase of an episode: the subjects that take part
+/// get details, and the others get no new details.
 public final class EpisodeFocus {
 
     /// The colours of notes about a trouble.
@@ -35,7 +35,7 @@ public final class EpisodeFocus {
         return shown != null;
     }
 
-    /// Whether a trouble began with the episode. It is only a wait then.
+    /// Whether a trouble began with the episode, and so counts only as a wait.
     boolean explains(Finding trouble) {
         return shown != null
                 && (trouble.sinceMs() == 0
@@ -80,7 +80,7 @@ public final class EpisodeFocus {
                 && partitions.contains(id);
     }
 
-    /// Whether clients are turning to a partition in this phase.
+    /// Whether clients are switching to the partition's leader, or begin to read it, in this phase.
     ///
     /// @param writes whether the wire is that of the producers
     public boolean isFollowed(TopicPartition id, boolean writes) {
@@ -101,7 +101,7 @@ public final class EpisodeFocus {
                                         && new Subject.OfClient(client).equals(each.to()));
     }
 
-    /// Whether a follower is copying what it has missed.
+    /// Whether a follower is catching up on the partition in this phase.
     boolean isCopied(TopicPartition id) {
         return shown != null && shown.step() == Step.COPYING && partitions.contains(id);
     }

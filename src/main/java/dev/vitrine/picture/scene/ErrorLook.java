@@ -10,7 +10,7 @@ import dev.vitrine.picture.shapes.Colour;
 public enum ErrorLook {
     /// The broker has not stored the records.
     REFUSED(english("refused"), Colour.DANGER, Colour.DANGER_TEXT),
-    /// It may have stored them.
+    /// The broker may have stored the records.
     UNCONFIRMED(english("not confirmed"), Colour.WARNING, Colour.WARNING_TEXT);
 
     private final String word;
@@ -23,7 +23,7 @@ public enum ErrorLook {
         this.text = text;
     }
 
-    /// @param error by Kafka's name
+    /// @param error Kafka's name of the error
     public static ErrorLook of(String error) {
         return UnknownOutcome.follows(error) ? UNCONFIRMED : REFUSED;
     }

@@ -31,10 +31,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// A request of a producer that does not take the usual way: it is held, throttled, lost, refused
-/// or not confirmed, or it is a repeat. `ExchangeLane` draws it.
+/// An unusual request of a producer: it is held, throttled, lost, refused or not confirmed, or it
+/// is a retry. `ExchangeLane` draws it.
 ///
-/// @param attempt the request; for one that no broker has got, what is known of it
+/// @param attempt the request; only partly known if no broker has received it
 /// @param held how many requests a fault holds
 /// @param pauseMs the length of the pause of a throttled producer
 public record Exchange(ClientView producer, Kind kind, Attempt attempt, int held, int pauseMs) {
@@ -57,7 +57,7 @@ public record Exchange(ClientView producer, Kind kind, Attempt attempt, int held
         /// The answer has an error, but the records may be stored.
         UNCONFIRMED,
         STORED,
-        /// No records, but the question for the leader.
+        /// A Metadata request for the leader, without records.
         METADATA;
 
         public boolean stopsRequest() {
@@ -78,7 +78,8 @@ public record Exchange(ClientView producer, Kind kind, Attempt attempt, int held
         }
     }
 
-    /// Those of all producers. With the internals the stage shows each frame instead.
+    /// The exchanges of all producers. Empty with the internals, where the stage shows each frame
+    /// instead.
     public static List<Exchange> of(StageScene scene) {
         List<Exchange> all = new ArrayList<>();
         if (!scene.options().showsInternals()) {
@@ -122,7 +123,7 @@ public record Exchange(ClientView producer, Kind kind, Attempt attempt, int held
         if (scene.isFocused()
                 && !scene.refersTo(Sign.BARRIER)
                 && all.stream().anyMatch(each -> !each.kind.isBroken())) {
-            // Two tries are two moments.
+            // Hide the broken attempt, because two attempts would show two moments at once.
             all.removeIf(each -> each.kind.isBroken());
         }
         if (all.stream().allMatch(each -> each.kind.isBroken())) {
@@ -135,7 +136,8 @@ public record Exchange(ClientView producer, Kind kind, Attempt attempt, int held
         return !scene.isFocused() || scene.refersTo(SignTrait.BRINGS_PAST_TRIES);
     }
 
-    /// Whether a later try has stored the records. Alone, the failed one would look like the last.
+    /// Whether a later attempt has stored the records. Shown alone, the failed attempt would look
+    /// like the last one.
     private static boolean isStoredLater(Attempt failed, Delivery delivery) {
         return delivery.attempts().stream()
                 .anyMatch(each ->
@@ -156,7 +158,8 @@ public record Exchange(ClientView producer, Kind kind, Attempt attempt, int held
         };
     }
 
-    /// What a fault or a quota stops now, at most one for each broker.
+    /// The exchanges that a fault, a quota or a wrong address stops now, at most one for each
+    /// broker.
     private static List<Exchange> stopped(StageScene scene, ClientView producer) {
         List<Held> frames =
                 scene.snapshot().traffic().heldByFaults().stream()
@@ -213,7 +216,7 @@ public record Exchange(ClientView producer, Kind kind, Attempt attempt, int held
                 .orElse(new Attempt(node, List.of(), Delivery.Result.WAITING, "", 1));
     }
 
-    /// Whether a client may not use a topic. Then its line ends before the broker.
+    /// Whether a client may not use a topic. Then its wire ends before the broker.
     public static boolean isDenied(StageScene scene, String client, String topic) {
         return switch (scene.snapshot().rights().denials().get(client)) {
             case Denial.OfRight right ->
@@ -252,7 +255,7 @@ public record Exchange(ClientView producer, Kind kind, Attempt attempt, int held
         return attempt.isRepeat();
     }
 
-    /// The words above the line; empty for none.
+    /// The label above the wire; empty for none.
     public String request() {
         if (kind == Kind.METADATA) {
             return say("asks: who leads?");
@@ -260,8 +263,8 @@ public record Exchange(ClientView producer, Kind kind, Attempt attempt, int held
         return isRepeat() ? say("sent again") : "";
     }
 
-    /// Whether the cells of the records lie on the line. In a topic with several partitions the
-    /// stage does not know which records a request has.
+    /// Whether the cells of the records are drawn on the wire. In a topic with several partitions
+    /// the stage does not know which records a request has.
     public boolean showsRecords(StageScene scene) {
         TopicView topic = scene.snapshot().topic(producer.topic());
         Produced totals = Objects.requireNonNullElse(producer.produced(), Produced.NOTHING);
@@ -281,7 +284,7 @@ public record Exchange(ClientView producer, Kind kind, Attempt attempt, int held
                 && options.explains(Term.BATCH);
     }
 
-    /// What the barrier does; empty for none.
+    /// The label of the barrier; empty for none.
     public String barrier(StageOptions options) {
         return switch (kind) {
             case CUT -> say("no connection");
@@ -299,7 +302,7 @@ public record Exchange(ClientView producer, Kind kind, Attempt attempt, int held
         };
     }
 
-    /// What the broker answered, or that the producer waits for it; empty for neither.
+    /// The label for the broker's answer, or for the producer's wait; empty for neither.
     public String answer(StageOptions options) {
         if (!error().isEmpty()) {
             return UnknownOutcome.follows(error()) ? unconfirmed() : refusal(options);
@@ -336,7 +339,8 @@ public record Exchange(ClientView producer, Kind kind, Attempt attempt, int held
         return options.explains(Term.LEADER) ? say("not the leader") : "";
     }
 
-    /// A broker stores nothing of a request that gets an injected error.
+    /// The label for an error with an unknown outcome. An injected error has its own label, because
+    /// the broker then stores nothing.
     private String unconfirmed() {
         return attempt.injected()
                 ? say("not confirmed: %s", say("injected error"))
@@ -371,14 +375,15 @@ public record Exchange(ClientView producer, Kind kind, Attempt attempt, int held
         return kind() == Kind.WAITING ? Colour.WARNING_TEXT : Colour.GOOD_TEXT;
     }
 
-    /// What is only held or slowed down is not lost.
+    /// The warning colour for a held or throttled exchange, which loses nothing; otherwise the
+    /// danger colour.
     public Colour barrierColour() {
         return kind == Kind.REQUEST_HELD || kind == Kind.ANSWER_HELD || kind == Kind.THROTTLED
                 ? Colour.WARNING_TEXT
                 : Colour.DANGER_TEXT;
     }
 
-    /// All that its signs belong to.
+    /// The subjects of the exchange's signs: the producer, the broker and the replicas.
     public Subject[] subjects() {
         return Stream.concat(
                         Stream.of(

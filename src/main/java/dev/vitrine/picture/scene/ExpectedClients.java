@@ -11,8 +11,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// The clients that each step of a chapter may have on the stage: those that run at some time of
-/// it, and closed ones that it or a later step names. The columns keep places free for them.
+/// The clients that each step of a chapter may have on the stage: those that run during the step,
+/// and closed clients that this or a later step names. The columns reserve space for them.
 public record ExpectedClients(List<Set<String>> steps) {
     public static final ExpectedClients NONE = new ExpectedClients(List.of());
 
@@ -49,7 +49,7 @@ public record ExpectedClients(List<Set<String>> steps) {
                 .anyMatch(each -> each.subjects().contains(new Subject.OfClient(client)));
     }
 
-    /// Those of some clients that the fullest step has.
+    /// The largest subset of `clients` that one step has.
     List<String> fullest(List<String> clients) {
         return steps.stream()
                 .map(step -> clients.stream().filter(step::contains).toList())

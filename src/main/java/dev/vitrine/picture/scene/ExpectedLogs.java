@@ -5,11 +5,13 @@ import dev.vitrine.engine.event.TopicPartition;
 import java.util.Map;
 import java.util.Set;
 
-/// What the logs will hold by the end of a chapter, by topic. [ExpectedRecords] counts it.
+/// The expected contents of the logs at the end of a chapter, by topic. [ExpectedRecords] computes
+/// them.
 ///
-/// @param records how many the fullest partition may have
-/// @param partitions only of topics that the chapter makes, enlarges or deletes
-/// @param keys those of the producers, and those of single actions, like `values`
+/// @param records the number of records that the fullest partition may have
+/// @param partitions the number of partitions, only of topics that the chapter creates, enlarges or
+///   deletes
+/// @param keys the keys of the producers and of single actions; likewise `values`
 /// @param written the partitions that get records from the actions
 public record ExpectedLogs(
         Map<String, Long> records,

@@ -20,10 +20,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Counts from the actions of a lesson which logs will come, and how long they will get. It only
-/// decides how much room the stage keeps free.
+/// Predicts from the actions of a lesson which logs will exist, and how long they will get. The
+/// result only decides how much space the stage reserves.
 final class ExpectedRecords {
-    /// A longer log scrolls anyway.
+    /// The maximum number of records counted for one send. A longer log scrolls anyway.
     private static final int COUNTED_MAX = 1_000;
 
     private final Map<String, ProducerPlan> producers = new HashMap<>();
@@ -35,7 +35,8 @@ final class ExpectedRecords {
     private final Map<String, Set<String>> keys = new HashMap<>();
     private final Map<String, Set<String>> values = new HashMap<>();
 
-    /// @param isOfChapter whether the chapter on the stage has it, and not an earlier one
+    /// @param isOfChapter whether the action belongs to the current chapter, and not to an earlier
+    ///   one
     void add(Action action, boolean isOfChapter) {
         Map<String, Integer> before = new HashMap<>(partitions);
         add(action);
@@ -118,7 +119,8 @@ final class ExpectedRecords {
         }
     }
 
-    /// Without a key and a partition, a record may go to any. Kafka may create its topic.
+    /// Counts one record. Without a key and a partition it may go to any partition, so it counts
+    /// for each. An unknown topic gets one partition, because Kafka may create it.
     private void count(String topic, int partition, String key) {
         int all = partitions.merge(topic, 1, Math::max);
         IntStream chosen =
@@ -130,7 +132,8 @@ final class ExpectedRecords {
         chosen.forEach(number -> records.merge(new TopicPartition(topic, number), 1L, Long::sum));
     }
 
-    /// A consumer that writes has a result for each record, and perhaps a marker.
+    /// Counts the output of a consumer that writes: a result for each record, and in transactions
+    /// also a marker.
     void addResults(ConsumerPlan plan) {
         long read =
                 plan.topics().stream().mapToLong(topic -> fullest().getOrDefault(topic, 0L)).sum();
@@ -143,14 +146,14 @@ final class ExpectedRecords {
         }
     }
 
-    /// The answer to a question needs its place, also after the last record.
+    /// Reserves a cell for an offset that answers a question, even after the last record.
     void add(Spot offset) {
         if (offset.thing() instanceof Subject.OfPartition(String topic, int number)) {
             records.merge(new TopicPartition(topic, number), offset.offset() + 1, Math::max);
         }
     }
 
-    /// By topic.
+    /// The number of records in the fullest partition, by topic.
     private Map<String, Long> fullest() {
         return records.entrySet().stream()
                 .collect(

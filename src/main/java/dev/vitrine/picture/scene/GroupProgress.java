@@ -20,17 +20,17 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 
-/// How far a group has come in a partition.
+/// How far a group has read and committed a partition.
 ///
-/// @param next the offset that it reads next; -1 when unknown
+/// @param next the offset that the group reads next; -1 when unknown
 /// @param committed -1 for none
-/// @param hasOwner whether a member that is there owns the partition
-/// @param clients its consumers, also those that are gone
-/// @param reads the latest ones that have arrived, oldest first
-/// @param restart the index of the first of them since its consumer started again; -1 for none
-/// @param passed it has read or skipped the records before this offset
-/// @param knownFrom from this offset on a record without a read was never read
-/// @param colours for its marks
+/// @param hasOwner whether a running member owns the partition
+/// @param clients the group's consumers, also those that are gone
+/// @param reads the latest reads that have arrived in the picture, oldest first
+/// @param restart the index in `reads` of the first read since its consumer restarted; -1 for none
+/// @param passed the group has read or skipped the records before this offset
+/// @param knownFrom from this offset on, a record without an entry in `reads` was never read
+/// @param colours the colours of the group's marks
 public record GroupProgress(
         GroupView group,
         long next,
@@ -49,7 +49,8 @@ public record GroupProgress(
         return log != null && log.lastStableOffset() < log.highWatermark();
     }
 
-    /// Without a commit, the flag of a program from outside stands where it fetches.
+    /// The offset of the group's flag: the committed offset. An external group without a commit has
+    /// its flag at its fetch position.
     public long flagOffset(Snapshot now, TopicPartition id) {
         return committed >= 0 || clients.stream().anyMatch(ClientView::inApp)
                 ? committed
@@ -71,7 +72,7 @@ public record GroupProgress(
         return has(clients, ChangeableSetting.COMMIT, Commit.BEFORE_PROCESSING.text());
     }
 
-    /// A sign that belongs to the group, its consumers and a replica.
+    /// The meaning of a sign that belongs to the group, its consumers and a replica.
     public SignMeaning meaning(Sign sign, Colour colour, Subject replica) {
         List<Subject> about = new ArrayList<>();
         about.add(new Subject.OfGroup(group.name()));

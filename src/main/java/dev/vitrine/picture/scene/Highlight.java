@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What is highlighted on the stage: the selection, and for a request also its client, its broker
-/// and its partitions.
+/// The highlighted subjects of the stage: the selection, or for a selected request its sender, its
+/// broker and its partitions.
 ///
-/// @param request the selected one, as long as the snapshot has it
+/// @param request the selected request, as long as the snapshot has it
 public record Highlight(List<Subject> subjects, @Nullable Message request) {
     public static Highlight of(Snapshot snapshot, @Nullable Subject selection) {
         if (selection == null) {

@@ -10,10 +10,10 @@ import java.util.Map;
 
 /// Gives each partition on the stage the number of its colour.
 ///
-/// @param ordinals of the topics
-/// @param firstRows the hue of each topic's first row, where the rows are counted through
+/// @param ordinals the ordinal of each topic
+/// @param firstRows the hue of each topic's first row, if hues run on from one topic to the next
 /// @param coloursTopics whether all partitions of a topic have one colour
-/// @param kept those that a lesson has given, by topic
+/// @param kept the hues that a lesson has given to partitions, by topic
 /// @param keepsGiven false where topics stand side by side, which have hues of their own
 record Hues(
         Map<String, Integer> ordinals,
@@ -22,7 +22,7 @@ record Hues(
         boolean coloursTopics,
         boolean isLesson,
         boolean keepsGiven) {
-    /// The last hue belongs to the first group.
+    /// The number of hues for logs. The last hue belongs to the first group.
     private static final int OF_LOGS = Colour.HUES - 1;
 
     private static final int PER_TOPIC = 3;
@@ -78,9 +78,9 @@ record Hues(
                 inARow.isEmpty());
     }
 
-    /// A lesson takes the later hues only where the first ones are too few. In free play a hue
-    /// depends on nothing that can change: the partitions of the first topic take the hues in turn,
-    /// and each other topic has one.
+    /// A partition's hue. A lesson uses the later hues only where the first ones are too few. In
+    /// free play a hue depends on nothing that can change: the partitions of the first topic take
+    /// the hues in turn, and each other topic has one.
     int of(TopicPartition id) {
         List<Integer> given = kept.getOrDefault(id.topic(), List.of());
         if (id.partition() < given.size() && (!isLesson || keepsGiven)) {

@@ -17,10 +17,10 @@ import java.util.Objects;
 
 /// Finds the acknowledged records of a topic that have a key.
 public record KeyedRecords(StageScene scene, RecordContents contents) {
-    /// The most records that count for each producer, from its newest.
+    /// The number of each producer's newest records that are searched.
     private static final int RECORDS_MAX = 64;
 
-    /// In the order in which the producer sent them.
+    /// The producer's keyed records, in the order in which it sent them.
     public List<RecordFate> of(String producer) {
         ClientView view = scene.snapshot().client(producer);
         Produced results = view == null ? null : view.produced();
@@ -42,8 +42,9 @@ public record KeyedRecords(StageScene scene, RecordContents contents) {
         return id == null ? null : contents.fate(id);
     }
 
-    /// The records whose order is compared with that of a record, itself included: those of its
-    /// key. If they are all in one partition, those that the step's texts name by their offsets.
+    /// The records whose order is compared with this record's, itself included. Usually these are
+    /// the records with its key. If those are all in one partition, they are the records that the
+    /// step's texts name by offset.
     public List<RecordFate> comparedWith(RecordFate record) {
         List<RecordFate> ofKey = withKeyOf(record);
         StageOptions options = scene.options();

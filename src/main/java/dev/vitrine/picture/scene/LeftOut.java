@@ -24,25 +24,26 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The topics and clients that a step does not need. They leave the stage, and the rest gets their
-/// room.
+/// The topics and clients that a step does not need. The stage omits them, and gives their space to
+/// the rest.
 ///
 /// The topics of a chapter stay for all its steps, so that its layout does not change. If they are
-/// too many, each stays from the first to the last step that needs it. Clients are there only in
-/// those steps, so that their wires cross no others. A closed client also leaves when the rest of
-/// the chapter does not need it.
+/// too many, each stays from the first to the last step that needs it. Clients are shown only in
+/// those steps, so that their wires cross no others. A closed client is also omitted when the rest
+/// of the chapter does not need it.
 ///
-/// @param keepsChapter whether the stage has room for all topics of the chapter, also for those
-///   that do not exist yet
+/// @param keepsChapter whether all topics of the chapter fit on the stage, including those that do
+///   not exist yet
 public record LeftOut(List<String> topics, Set<String> clients, boolean keepsChapter) {
     static final LeftOut NOTHING = new LeftOut(List.of(), Set.of(), true);
 
-    /// So many rows can show their records: in the grid, and on the card of a single broker.
+    /// The maximum number of rows that can show their records: in the grid, and on the card of a
+    /// single broker.
     private static final int KEPT_ROWS_MAX = 6;
 
     private static final int KEPT_CARD_ROWS_MAX = 2;
 
-    /// All other topics, and the clients that use only those.
+    /// Omits all topics but one, and the clients that use only omitted topics.
     static LeftOut besides(String topic, Snapshot snapshot) {
         Set<String> clients = new HashSet<>();
         for (ClientView client : snapshot.clients()) {
@@ -90,7 +91,8 @@ public record LeftOut(List<String> topics, Set<String> clients, boolean keepsCha
                 keepsChapter);
     }
 
-    /// Whether the chapter is about other groups of a consumer's topics.
+    /// Whether the chapter is about other groups that read the consumer's topics, and not about its
+    /// own group.
     private static boolean isBystander(ClientView client, StepNeeds needs, Snapshot snapshot) {
         Set<Subject> needed = needs.ofChapter();
         Set<String> groups =
@@ -103,7 +105,7 @@ public record LeftOut(List<String> topics, Set<String> clients, boolean keepsCha
                                         || needed.contains(new Subject.OfGroup(each.group())))
                         .map(ClientView::group)
                         .collect(Collectors.toCollection(HashSet::new));
-        // A consumer that the step will start has its place already.
+        // A consumer that the step will start counts already.
         needs.chapterNeeds().consumers().stream()
                 .filter(plan -> needs.now().contains(new Subject.OfClient(plan.name())))
                 .filter(plan ->
@@ -113,7 +115,8 @@ public record LeftOut(List<String> topics, Set<String> clients, boolean keepsCha
         return !client.group().isEmpty() && !groups.isEmpty() && !groups.contains(client.group());
     }
 
-    /// For a client without a topic, such as one that closed before its topic was deleted.
+    /// Whether a client has closed, has no group, and no text refers to it. For a client without a
+    /// topic, such as one that closed before its topic was deleted.
     private static boolean isGoneUnnamed(ClientView client, StageOptions options) {
         Subject subject = new Subject.OfClient(client.name());
         return !client.isHere()
@@ -122,7 +125,7 @@ public record LeftOut(List<String> topics, Set<String> clients, boolean keepsCha
                         .noneMatch(each -> each.subjects().contains(subject));
     }
 
-    /// @param kept those that stay in any case
+    /// @param kept the topics that are shown in any case
     private static Set<String> shownTopics(
             StepNeeds needs, Set<Subject> now, Set<String> kept, Snapshot snapshot) {
         Set<String> later = topicsOf(needs.later(), snapshot);
@@ -139,7 +142,7 @@ public record LeftOut(List<String> topics, Set<String> clients, boolean keepsCha
         if (shown.isEmpty()) {
             usersTopics(snapshot).forEach(shown::add);
         }
-        // The lines of a running client need all its topics.
+        // The wires of a running client need all its topics.
         for (ClientView client : snapshot.clients()) {
             Set<String> used = topicsOf(client, snapshot);
             if (client.isHere() && !Collections.disjoint(used, shown)) {
@@ -174,7 +177,8 @@ public record LeftOut(List<String> topics, Set<String> clients, boolean keepsCha
                 .toList();
     }
 
-    /// Whether its group still counts it as a member, or would have no frame without it.
+    /// Whether a closed client must stay: its group still counts it as a member, or would have no
+    /// frame without it.
     private static boolean standsForGroup(ClientView client, Set<Subject> now, Snapshot snapshot) {
         GroupView group = snapshot.group(client.group());
         boolean isMember =
@@ -195,7 +199,7 @@ public record LeftOut(List<String> topics, Set<String> clients, boolean keepsCha
         return snapshot.topics().stream().filter(each -> !each.internal()).map(TopicView::name);
     }
 
-    /// Only those that exist.
+    /// The existing topics that the subjects name or use.
     private static Set<String> topicsOf(Collection<Subject> things, Snapshot snapshot) {
         Set<String> named = new HashSet<>();
         for (Subject thing : things) {
@@ -224,14 +228,14 @@ public record LeftOut(List<String> topics, Set<String> clients, boolean keepsCha
         return usersTopics(snapshot).filter(used::contains).collect(Collectors.toSet());
     }
 
-    /// Whether a broker has a replica of one of the topics.
+    /// Whether a broker has a replica of an omitted topic.
     public boolean hasReplicaOn(int node, Snapshot snapshot) {
         return snapshot.partitions().stream()
                 .anyMatch(each ->
                         topics.contains(each.id().topic()) && each.replicas().contains(node));
     }
 
-    /// Names the topics below the brokers, so that nobody takes them for deleted.
+    /// Names the omitted topics below the brokers, so that nobody takes them for deleted.
     public void draw(DrawingBuilder drawing, Box line, Snapshot snapshot) {
         String words = words(snapshot);
         if (!words.isEmpty()) {
@@ -245,7 +249,7 @@ public record LeftOut(List<String> topics, Set<String> clients, boolean keepsCha
         }
     }
 
-    /// `not shown: lunches`; empty for none.
+    /// The label for the omitted topics: `not shown: lunches`; empty for none.
     public String words(Snapshot snapshot) {
         // Nobody misses a topic that has had no record yet.
         List<String> used =

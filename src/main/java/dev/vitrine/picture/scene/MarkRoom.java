@@ -6,10 +6,10 @@ import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.picture.logs.MarkNames;
 import dev.vitrine.picture.signs.LogLines;
 
-/// How much height the signs of the readers get above and below a row of named cells. The stage
-/// takes the first one that leaves the cells high enough.
+/// The choices for the height of the consumers' signs above and below a row of named cells. The
+/// stage takes the first choice that leaves the cells high enough.
 public enum MarkRoom {
-    /// Like [#FLAGS], with a spare line for the words that do not fit into the line of their group.
+    /// Like [#FLAGS], with a spare line for notes that do not fit into the line of their group.
     ROOMY(24, 22, 18, MarkRoom.CELL_MAX),
     /// A line for flags above the cells, and a line for each group below them.
     FLAGS(21, 19, 0, 22),
@@ -19,7 +19,7 @@ public enum MarkRoom {
     /// The height of a cell on a stage with enough room, and none to spare.
     public static final double CELL_MAX = 28;
 
-    /// The lines of a share group in their whole form.
+    /// The number of lines that a share group needs in full.
     public static final int SHARE_LINES = 4;
 
     private final double flags;
@@ -34,7 +34,7 @@ public enum MarkRoom {
         this.cellMin = cellMin;
     }
 
-    /// The lowest cells for which the signs may take so much room.
+    /// The minimum height of the cells for this choice.
     public double cellMin() {
         return cellMin;
     }
@@ -61,8 +61,8 @@ public enum MarkRoom {
         return flags > 0 && scene.willShow(Sign.COMMITTED) && isRead(scene) ? flags : 0;
     }
 
-    /// The lines of the groups, and one for the last stable offset. There is always one, for the
-    /// words at aborted records and duplicates.
+    /// The number of lines below the cells: for the groups, the last stable offset and the ACLs. At
+    /// least one, for the notes at aborted records and duplicates.
     public int lines(StageScene scene) {
         int lines = 1;
         for (PartitionView partition : scene.partitions()) {

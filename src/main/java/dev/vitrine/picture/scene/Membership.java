@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/// What the history of its group tells about a consumer.
+/// Answers questions about a consumer's membership, from the history of its group.
 public record Membership(StageClient client) {
     public static final String INSTANCE_ID = "group.instance.id";
 
@@ -26,14 +26,14 @@ public record Membership(StageClient client) {
                 .toList();
     }
 
-    /// The assignment of a member without what it has given up, or has not taken yet.
+    /// A member's assignment, without the partitions that it has given up or has not taken yet.
     static List<TopicPartition> owned(GroupView group, MemberView member) {
         List<TopicPartition> unowned = unowned(group);
         return member.assignment().stream().filter(id -> !unowned.contains(id)).toList();
     }
 
-    /// The client id of a member. For a client that has replaced a static member, the coordinator
-    /// still has the former one's.
+    /// The client id of a member. If a client has replaced a static member, the coordinator still
+    /// reports the former client's id.
     public static String clientOf(GroupView group, MemberView member) {
         for (MemberPast past : group.past().members()) {
             if (past.memberId().equals(member.memberId()) && !past.clientId().isEmpty()) {
@@ -67,12 +67,12 @@ public record Membership(StageClient client) {
         return view != null && view.inApp() && client.member() == null && hasLeft();
     }
 
-    /// Whether it has lost its place in the group since it started, also if it is back.
+    /// Whether the consumer has lost its membership since it started, even if it has rejoined.
     public boolean hasLeft() {
         return members().stream().anyMatch(member -> !member.isHere());
     }
 
-    /// The static member whose place it got; null for none, and after the next rebalance.
+    /// The static member that this consumer replaced; null for none, and after the next rebalance.
     public @Nullable MemberPast replaced() {
         List<MemberPast> members = members();
         if (members.isEmpty() || members.getLast().instanceId().isEmpty()) {
@@ -95,7 +95,7 @@ public record Membership(StageClient client) {
         return !members.isEmpty() && members.getLast().joinedMs() >= lastStableMs();
     }
 
-    /// What it gave up for the current rebalance.
+    /// The partitions that the consumer gave up for the current rebalance.
     public List<TopicPartition> gaveBack() {
         List<Rebalance> rebalances = past().rebalances();
         return rebalances.isEmpty() || !rebalances.getLast().isOpen()
@@ -103,7 +103,7 @@ public record Membership(StageClient client) {
                 : endedSince(holds(), rebalances.getLast().fromMs());
     }
 
-    /// What it owned last.
+    /// The partitions that the consumer gave up last.
     public List<TopicPartition> had() {
         List<Hold> holds = holds();
         return holds.isEmpty() ? List.of() : endedSince(holds, holds.getLast().toMs());
@@ -128,7 +128,7 @@ public record Membership(StageClient client) {
         return past().ended().stream().filter(hold -> ids.contains(hold.memberId())).toList();
     }
 
-    /// The members that it has been since its newest start, oldest first.
+    /// The consumer's memberships since its newest start, oldest first.
     private List<MemberPast> members() {
         ClientView view = client.view();
         long startedAtMs = view == null ? GroupHistory.NEVER : view.run().startedAtMs();

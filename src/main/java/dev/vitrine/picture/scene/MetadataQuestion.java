@@ -42,7 +42,8 @@ final class MetadataQuestion {
         return Optional.empty();
     }
 
-    /// The line to the leader also carries the records.
+    /// If the producer asked the leader, the exchange gets the partition, because that wire also
+    /// carries the records.
     private static Exchange exchange(ClientView producer, int node, ClientMetadata.Leader leader) {
         List<TopicPartition> written = node == leader.node() ? List.of(leader.id()) : List.of();
         Attempt attempt =

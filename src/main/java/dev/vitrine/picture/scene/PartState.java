@@ -10,9 +10,9 @@ import dev.vitrine.picture.shapes.Shape;
 
 import org.jspecify.annotations.Nullable;
 
-/// How a broker, a client or a group looks as a whole. Amber means alive, but not doing its work.
-/// Red means dead, lost or refused. Each also has a symbol, so that colour is never the only
-/// difference.
+/// The health of a broker, a client or a group, with its colours. Amber means alive, but not doing
+/// its work. Red means dead, lost or refused. Each unhealthy state also has a symbol, so that
+/// colour is never the only difference.
 ///
 /// The worst comes last.
 public enum PartState {
@@ -40,7 +40,7 @@ public enum PartState {
         this.glyph = glyph;
     }
 
-    /// A node shows its own state at once, before anything suffers from it.
+    /// A node's own state, which shows at once, before it causes a trouble.
     public static PartState of(Snapshot now, NodeView node) {
         if (!node.isUp()) {
             return DEAD;
@@ -68,7 +68,7 @@ public enum PartState {
         return text;
     }
 
-    /// The card of a part in this state. What is dead has a broken frame.
+    /// The background of a card in this state. A dead part has a dashed border.
     public Shape.Plate plate(Box box, double radius, boolean isSelected) {
         return new Shape.Plate(
                 box,

@@ -10,7 +10,7 @@ import dev.vitrine.picture.shapes.NumberFormats;
 import java.util.Comparator;
 import java.util.List;
 
-/// What is wrong with a partition, seen from one of its replicas; worst first.
+/// The health of a partition, seen from one of its replicas; worst first.
 public enum PartitionHealth {
     /// It has no leader, or the leader is not running.
     NO_LEADER,

@@ -13,10 +13,10 @@ import dev.vitrine.picture.shapes.NumberFormats;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Where the newest records of a producer went.
+/// Finds the partitions that a producer chose for its newest records.
 public record PartitionPicks(RecordContents contents, ClientView producer) {
 
-    /// How many of the newest records tell where the producer sends.
+    /// The number of newest records that are examined.
     public static final int RECORDS_MAX = 64;
 
     private static final double BYTES_PER_KB = 1_000;
@@ -30,7 +30,7 @@ public record PartitionPicks(RecordContents contents, ClientView producer) {
         return say("%s kB", NumberFormats.grouped(Math.round(bytes / BYTES_PER_KB)));
     }
 
-    /// The oldest first.
+    /// The acknowledged records among the newest, oldest first.
     public List<RecordFate> stored() {
         Produced results = producer.produced();
         long answered = results == null ? 0 : results.acknowledged() + results.failed();
@@ -53,12 +53,13 @@ public record PartitionPicks(RecordContents contents, ClientView producer) {
         return value.matches("\\d{1,10}") ? Long.parseLong(value) : 0;
     }
 
-    /// After so many bytes the producer picks again.
+    /// The number of bytes after which the producer picks another partition: its batch size.
     public long limit() {
         return Math.max(1, new BatchSettings(producer.settings()).size());
     }
 
-    /// The newest last. The size of a record is known only since the producer's newest start.
+    /// The picks, newest last. Only records since the producer's newest start count, because the
+    /// size of earlier ones is unknown.
     public List<Pick> all() {
         List<Pick> picks = new ArrayList<>();
         long size = recordBytes();

@@ -89,7 +89,8 @@ public record PartitionUse(String client, boolean writes, TopicPartition id, int
         return written;
     }
 
-    /// What it owns in its groups, or what it fetched lately without one.
+    /// The partitions that a consumer owns in its groups, or without a group those that it fetched
+    /// lately.
     private static Set<TopicPartition> read(StageScene scene, ClientView consumer) {
         Set<TopicPartition> read = new TreeSet<>();
         boolean isMember = false;

@@ -7,10 +7,10 @@ import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A program that reads and writes: a consumer of the app and one of its own producers. A lesson
-/// draws it as one card, that of the consumer.
+/// A program that reads and writes: a consumer inside Vitrine and one of its own producers. A
+/// lesson draws only the consumer's card for both.
 public record Pipeline(ClientView reader, ClientView writer) {
-    /// None with the internals, where each client has its card.
+    /// Empty with the internals, where each client has its own card.
     static List<Pipeline> of(Snapshot snapshot, StageOptions options) {
         List<Pipeline> all = new ArrayList<>();
         for (ClientView reader :

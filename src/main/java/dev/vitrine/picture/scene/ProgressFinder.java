@@ -30,7 +30,8 @@ public record ProgressFinder(StageScene scene, RecordContents contents) {
         Lag lag = lag(group, id);
         long committed = lag == null ? Lag.UNKNOWN : lag.committed();
         GroupPosition position = contents.position(group.name(), id);
-        // The ledger knows only the consumers of this process. Another one may have left long ago.
+        // The ledger knows only the consumers of this process. An external one may have left long
+        // ago.
         boolean isKnown =
                 clients.stream().allMatch(ClientView::inApp)
                         && scene.snapshot().topicUses().stream()
@@ -41,13 +42,14 @@ public record ProgressFinder(StageScene scene, RecordContents contents) {
         if (position != null) {
             passed = firstToCome(id, position, position.next());
             if (!scene.options().isLesson()) {
-                // A commit can come before the report, and would seem to pass unread records.
+                // A commit can come before the consumer reports its reads, and would seem to skip
+                // records.
                 passed = Math.max(passed, Math.min(committed, position.next()));
             }
             knownFrom = isKnown ? position.knownFrom() : Long.MAX_VALUE;
             reads.addAll(position.reads());
             passed = hasJumped(id, position, committed) ? committed : passed;
-            // The last ones may be still on their way to the consumer.
+            // Drop the newest reads that are still in transit to the consumer in the picture.
             for (long end = position.next(); !reads.isEmpty(); end = reads.removeLast().offset()) {
                 if (reads.getLast().offset() < passed || reads.getLast().offset() >= end) {
                     break;
@@ -55,7 +57,7 @@ public record ProgressFinder(StageScene scene, RecordContents contents) {
             }
         } else if (!GroupProgress.has(
                 clients, ChangeableSetting.COMMIT, Commit.BEFORE_PROCESSING.text())) {
-            // It began at the end of the log.
+            // The group has read nothing, so it began at the end of the log.
             passed = committed;
         }
         return new GroupProgress(
@@ -92,14 +94,14 @@ public record ProgressFinder(StageScene scene, RecordContents contents) {
                         .mapToLong(run -> run.to() - run.from())
                         .sum();
         int reads = position.reads().size();
-        // The ledger keeps only the latest runs.
+        // The ledger keeps only the latest runs of reads.
         return since > 0 && since < reads && runs.getFirst().before() == before
                 ? reads - (int) since
                 : -1;
     }
 
-    /// The first record that has not arrived at the consumer in the picture; otherwise `next`. The
-    /// ledger knows a read before the consumer reports it, and only the report starts its way.
+    /// The first offset that has not arrived at the consumer in the picture; otherwise `next`. The
+    /// ledger knows a read before the consumer reports it, and only the report starts the transfer.
     private long firstToCome(TopicPartition id, GroupPosition position, long next) {
         long first = scene.firstOnTheWay(id, position.consumer(), next);
         ClientView consumer = scene.snapshot().client(position.consumer());
@@ -129,9 +131,9 @@ public record ProgressFinder(StageScene scene, RecordContents contents) {
         return group.lags().stream().filter(lag -> lag.id().equals(id)).findFirst().orElse(null);
     }
 
-    /// The position of the consumer that owns the partition, as the ledger knows it. It knows only
-    /// this process's consumers, and only after their first read. Without an owner it is the
-    /// committed offset, where the next owner starts.
+    /// The position of the consumer that owns the partition, as the ledger knows it. The ledger
+    /// knows only this process's consumers, and only after their first read. Without an owner,
+    /// returns the committed offset, where the next owner starts.
     private long next(GroupView group, Lag lag) {
         ClientView owner = owner(group, lag);
         if (owner == null) {
@@ -149,7 +151,7 @@ public record ProgressFinder(StageScene scene, RecordContents contents) {
             long next = log == null ? position.next() : log.afterMarkers(position.next());
             return firstToCome(lag.id(), position, next);
         }
-        // A program from outside fetches ahead of its work.
+        // An external consumer fetches ahead of its work, so its position is unknown.
         return owner.inApp() ? lag.committed() : -1;
     }
 
@@ -161,7 +163,7 @@ public record ProgressFinder(StageScene scene, RecordContents contents) {
             return false;
         }
         List<ReadRun> runs = contents.readsSince(consumer.name(), before);
-        // The ledger keeps only the latest runs.
+        // The ledger keeps only the latest runs of reads.
         return (runs.isEmpty() || runs.getFirst().before() == before)
                 && runs.stream().noneMatch(run -> run.id().equals(id));
     }

@@ -15,9 +15,9 @@ import java.util.List;
 /// stays at its brightest, so that a waiting lesson paints nothing.
 ///
 /// A control is a button whose value is an [Effect]. Its action is [DrawingAction.Verb#TURN], or
-/// what the button does anyway.
+/// the button's usual action.
 public final class Pulsing {
-    /// What a control does.
+    /// The effect of a control, which decides the colour of its halo.
     public enum Effect implements DrawnElement.Value {
         /// Starts, sends or repairs something.
         STARTS,
@@ -38,7 +38,7 @@ public final class Pulsing {
         return (Math.floorDiv(frameMs, PERIOD_MS) + PULSES) * PERIOD_MS + PERIOD_MS / 2;
     }
 
-    /// @param elements all those of the drawing
+    /// @param elements all elements of the drawing
     public static void draw(
             DrawingBuilder drawing, List<DrawnElement> elements, DrawingInput input, long endMs) {
         double strength = strength(input, endMs);
@@ -55,7 +55,7 @@ public final class Pulsing {
         return element.value() instanceof Effect;
     }
 
-    /// From 0 to 1 and back; halfway in a still picture.
+    /// The brightness of the halo, from 0 to 1 and back; constant in a still picture.
     private static double strength(DrawingInput input, long endMs) {
         if (input.isStill()) {
             return 0.6;
@@ -65,7 +65,7 @@ public final class Pulsing {
         return (1 - Math.cos(2 * Math.PI * share)) / 2;
     }
 
-    /// A ring around a box, so that the button's words stay clear.
+    /// Draws a ring outside the box, so that the button's label stays readable.
     private static void ring(
             DrawingBuilder drawing,
             Box box,

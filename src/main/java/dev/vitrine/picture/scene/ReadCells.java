@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.Objects;
 
-/// What one group has done with the records of a row.
+/// Finds the records of a row that one group has read, skipped or only committed.
 ///
-/// @param cells those of the log, without truncated ones
+/// @param cells the cells of the log, without truncated ones
 public record ReadCells(GroupProgress progress, List<Cell> cells) {
     /// The exception of a program that cannot process a record.
     public static final String PROCESSING_EXCEPTION = "ProcessingException";
@@ -37,8 +37,8 @@ public record ReadCells(GroupProgress progress, List<Cell> cells) {
                 || (progress.skipsAborted() && cell.part() == TransactionPart.ABORTED);
     }
 
-    /// The offset that it reads next, after markers and the aborted records that it does not get;
-    /// -1 when unknown.
+    /// The offset that the group reads next, after markers and the aborted records that it does not
+    /// get; -1 when unknown.
     public long next() {
         long next = progress.next();
         for (Cell cell : cells) {
@@ -47,8 +47,9 @@ public record ReadCells(GroupProgress progress, List<Cell> cells) {
         return next;
     }
 
-    /// The reads of a cell's record. Another record may have had its offset before, but the row of
-    /// a tombstone has no id to tell.
+    /// The group's reads of a cell's record. Reads are matched by offset and record id, because
+    /// another record may have had the offset before. A tombstone has no id, so there the offset
+    /// decides.
     public List<Read> of(Cell cell) {
         RecordRow record = cell.record();
         if (record == null || !gets(cell)) {
@@ -66,7 +67,7 @@ public record ReadCells(GroupProgress progress, List<Cell> cells) {
         return cell.offset() < progress.passed() && isNeverRead(cell);
     }
 
-    /// Whether the group has committed the record, and has not come to it.
+    /// Whether the group has committed the record before reading it.
     public boolean isOnlyCommitted(Cell cell) {
         return cell.offset() >= progress.passed()
                 && cell.offset() < progress.committed()
@@ -104,9 +105,9 @@ public record ReadCells(GroupProgress progress, List<Cell> cells) {
                 > 1;
     }
 
-    /// Two reads, of which the second did not simply follow the first.
+    /// Two consecutive reads with a restart, a change of member, a rewind or a skip between them.
     ///
-    /// @param isRestart whether the second is the first one of a consumer that started again
+    /// @param isRestart whether the second read is the first of a consumer that restarted
     public record Break(Read before, Read after, boolean isRestart) {
         public boolean goesBack() {
             return after.offset() <= before.offset();
@@ -130,8 +131,8 @@ public record ReadCells(GroupProgress progress, List<Cell> cells) {
         return null;
     }
 
-    /// Where the reader after a break began. A new reader may first have passed records that it
-    /// cannot process.
+    /// The offset at which the consumer began after a break. A new consumer may first have passed
+    /// records that it cannot process.
     public long began(Break step) {
         long began = step.after().offset();
         if (!step.isRestart() && !step.changesMember()) {
@@ -164,8 +165,8 @@ public record ReadCells(GroupProgress progress, List<Cell> cells) {
                                 && cell.offset() < step.after.offset());
     }
 
-    /// Whether the reader after a break began at the committed offset of that time. Otherwise
-    /// `auto.offset.reset` may have chosen the place.
+    /// Whether the consumer after a break began at the committed offset of that time. Otherwise
+    /// `auto.offset.reset` may have chosen the offset.
     public boolean beganAtCommit(Break step) {
         if (step.goesBack() || !(step.isRestart() || step.changesMember())) {
             return false;

@@ -5,7 +5,7 @@ import dev.vitrine.cluster.workload.ReceivedRecord;
 import java.util.List;
 
 /// Access to the records that the consumers of a lesson received. A snapshot does not contain them.
-/// For the JavaFX thread; answers at once.
+/// Call it on the JavaFX thread; it does not block.
 public interface ReceivedRecords {
     ReceivedRecords NONE = (consumer, received, recordsMax) -> List.of();
 

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/// What the stage knows of the records and their readers. All methods return at once.
+/// The stage's access to the records of logs, and to the ledger of their reads. No method blocks.
 public interface RecordContents extends LogRecords {
     /// Requests the records of a replica between two offsets, if they are unknown.
     ///
@@ -22,13 +22,14 @@ public interface RecordContents extends LogRecords {
     /// @param to exclusive
     void want(PartitionView partition, ReplicaView log, boolean up, long from, long to);
 
-    /// What became of a record; null when nothing is known.
+    /// The ledger's entry for a record; null if there is none.
     @Nullable RecordFate fate(RecordId id);
 
     /// How far a group of this process has read a partition; null when nothing is known.
     @Nullable GroupPosition position(String group, TopicPartition partition);
 
-    /// What a consumer of this process read after its first `count` records, as far as it is known.
+    /// The reads of a consumer of this process after its first `count` records, as far as they are
+    /// known.
     List<ReadRun> readsSince(String consumer, long count);
 
     /// Repeats requests that had to wait.

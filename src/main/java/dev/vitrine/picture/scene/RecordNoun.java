@@ -8,7 +8,7 @@ import dev.vitrine.support.text.Texts;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// What a lesson calls the records of a topic.
+/// Chooses the noun that a lesson uses for the records of a topic.
 public final class RecordNoun {
     /// The nouns of the shipped lessons. A language file can add others.
     static final List<String> SHIPPED =
@@ -22,7 +22,7 @@ public final class RecordNoun {
 
     private RecordNoun() {}
 
-    /// "orders" for the topic `orders`; "records" for a topic whose noun nobody has written down.
+    /// "orders" for the topic `orders`; "records" for a topic without a known noun.
     public static String of(String topic, long count) {
         return say(
                 Stream.concat(SHIPPED.stream(), Texts.language().translations().keySet().stream())

@@ -29,7 +29,7 @@ public record ReferencedElements(Reference reference, List<DrawnElement> element
     /// The smallest width and height of such an element, in pixels of the screen.
     public static final double SIDE_MIN = 14;
 
-    /// A lower replica has no line for words.
+    /// A replica's row below this height is thin, and has no line for notes.
     private static final double LOW_ROW = 30;
 
     private static final double RING_GAP = 3;
@@ -47,7 +47,7 @@ public record ReferencedElements(Reference reference, List<DrawnElement> element
                         .toList());
     }
 
-    /// The elements that stand for a thing itself, and for no sign of it.
+    /// The elements that stand for the subject itself, and not for one of its signs.
     public static List<DrawnElement> ofThing(Subject thing, List<DrawnElement> all) {
         List<Target> things = List.of(new Target.OfThing(thing));
         return of(Reference.to(null, things, null), all).elements();
@@ -106,10 +106,11 @@ public record ReferencedElements(Reference reference, List<DrawnElement> element
                 .orElse(Colour.TEXT);
     }
 
-    /// Why a student cannot see them, as a clause for the author of the lesson.
+    /// Why a student cannot see the elements, as a clause for the author of the lesson. Empty if
+    /// they are visible.
     ///
     /// @param visible the part of the drawing that is on the screen
-    /// @param scale pixels of the screen for one of the drawing
+    /// @param scale screen pixels per unit of the drawing
     public Optional<String> problem(Box visible, double scale) {
         if (elements.isEmpty()) {
             return Optional.of("the stage does not show it");
@@ -131,15 +132,15 @@ public record ReferencedElements(Reference reference, List<DrawnElement> element
         return Optional.empty();
     }
 
-    /// Why the stage does not show what a text refers to, and what to change: sentences for the
-    /// author of the lesson.
+    /// Sentences for the author of the lesson: why the stage does not show the reference, and what
+    /// to change.
     ///
     /// @param all the elements of the drawing
     public String advice(List<DrawnElement> all) {
         return advice(all, "Wait for it, and refer to it in explain.");
     }
 
-    /// @param howToWait what gives a sign the time to become true
+    /// @param howToWait a sentence that tells the author how to wait until the sign is true
     public String advice(List<DrawnElement> all, String howToWait) {
         Sign sign = reference.sign();
         boolean lacksBrokers =
@@ -198,7 +199,7 @@ public record ReferencedElements(Reference reference, List<DrawnElement> element
                 + (lacksBrokers ? " A picture without brokers has fewer signs than the grid." : "");
     }
 
-    /// What its declaration says.
+    /// The advice that follows from the sign's declaration.
     private static String adviceFor(Sign sign, String howToWait) {
         SignDeclaration declared = sign.declaration();
         String terms =
@@ -214,7 +215,7 @@ public record ReferencedElements(Reference reference, List<DrawnElement> element
                         : "");
     }
 
-    /// Whether the stage has left it out, or a part of it.
+    /// Whether the stage has dropped the referenced sign, or a part of it, for this cause.
     ///
     /// @param all the elements of the drawing
     public boolean isDropped(Dropped.Cause cause, List<DrawnElement> all) {

@@ -17,10 +17,10 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// The partitions that a chapter is about. They follow from its references and the places of its
+/// The partitions that a chapter is about. They follow from its references and the positions of its
 /// answers, never from its prose.
 public record ReferencedRows(StageScene scene) {
-    /// Whether only a row with the cells of its records can show what a reference means.
+    /// Whether the reference can only be shown in a row that has cells for its records.
     public static boolean needsCells(Reference reference) {
         return reference.offsets() != null || reference.has(SignTrait.NEEDS_CELLS);
     }
@@ -38,7 +38,7 @@ public record ReferencedRows(StageScene scene) {
         return all.stream().limit(scene.rowsOfChapter()).toList();
     }
 
-    /// Those that the step names; first those whose records it means.
+    /// The partitions that the step names. Those whose records it refers to come first.
     public List<TopicPartition> ofStep() {
         return shown(
                 Stream.concat(
@@ -64,7 +64,7 @@ public record ReferencedRows(StageScene scene) {
                 .toList();
     }
 
-    /// Nothing unless it is a partition or a replica.
+    /// The subject's partition; empty unless the subject is a partition or a replica.
     public static Stream<TopicPartition> partitionOf(Subject thing) {
         return switch (thing) {
             case Subject.OfPartition(String topic, int number) ->
@@ -75,7 +75,7 @@ public record ReferencedRows(StageScene scene) {
         };
     }
 
-    /// Those at which a sign may stand whose reference names no partition, such as `committed:
+    /// The partitions that may get a sign whose reference names no partition, such as `committed:
     /// kitchen`.
     public List<TopicPartition> withSigns() {
         boolean namesRows = !ofChapter().isEmpty();

@@ -29,7 +29,7 @@ import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What the signs of replication need to know about a partition.
+/// Answers questions about a partition's leader, followers and ISR, for the signs of replication.
 public record Replication(StageScene scene, PartitionView partition) {
     private static final int FETCH = Fault.apiNames().indexOf(RequestApi.FETCH.name());
 
@@ -132,8 +132,8 @@ public record Replication(StageScene scene, PartitionView partition) {
         return SettingsFold.minInSyncOf(scene.snapshot(), partition);
     }
 
-    /// `in sync: brokers 1, 2`, or `2 in sync, needs 2` once the minimum is explained; or that
-    /// nobody leads.
+    /// The label of the ISR: `in sync: brokers 1, 2`, or `2 in sync, needs 2` once the minimum is
+    /// explained. For an offline partition, the label says that there is no leader.
     public String inSyncText() {
         if (partition.isOffline()) {
             List<Integer> awaited = awaited();
@@ -160,7 +160,8 @@ public record Replication(StageScene scene, PartitionView partition) {
                 : say("in sync: %s", members);
     }
 
-    /// The replicas that could lead, while nobody does although another replica runs.
+    /// The eligible leader replicas that an offline partition waits for. Empty unless another
+    /// replica runs that is not eligible.
     public List<Integer> awaited() {
         boolean waits =
                 partition.isOffline()
@@ -190,8 +191,8 @@ public record Replication(StageScene scene, PartitionView partition) {
                 || partition.isOffline();
     }
 
-    /// The records that a follower is shown to lack. One that is in sync and can fetch lacks
-    /// records only for a moment, so that needs a text.
+    /// The offsets that a follower is shown to lack. An in-sync follower that can fetch lacks
+    /// records only for a moment, so they are shown only if a text refers to them.
     public Range missing(ReplicaView log) {
         boolean isNews = !partition.isr().contains(log.node()) || isStopped(log.node());
         boolean isShown =
@@ -205,7 +206,8 @@ public record Replication(StageScene scene, PartitionView partition) {
                 log.logEndOffset(), Math.max(log.logEndOffset(), isShown ? partition.logEnd() : 0));
     }
 
-    /// The lost records after the leader's last one that no log shows, because their disk is gone.
+    /// The lost offsets after the leader's last record that no log shows, because their disk is
+    /// gone.
     public Range lostEverywhere() {
         long to = partition.logEnd();
         if (partition.logs().stream()
@@ -234,7 +236,7 @@ public record Replication(StageScene scene, PartitionView partition) {
         return leader == null ? LogRow.NEVER : differsFrom(log, leader);
     }
 
-    /// The first offset of a log from which on no other log has its records.
+    /// The offset from which on only this log has its records.
     public long onlyCopyFrom(ReplicaView log) {
         return partition.logs().stream()
                 .filter(other -> other.node() != log.node())

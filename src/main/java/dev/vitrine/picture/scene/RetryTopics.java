@@ -14,8 +14,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Puts the retry topics of a topic after it, and then its dead letter topic. Their names tell, as
-/// Spring Kafka gives them: `orders-retry-1000`, `orders.DLT`.
+/// Sorts the retry topics of a topic after it, and then its dead letter topic. Recognises them by
+/// names like those of Spring Kafka: `orders-retry-1000`, `orders.DLT`.
 public final class RetryTopics {
     private static final Pattern NAME =
             Pattern.compile(

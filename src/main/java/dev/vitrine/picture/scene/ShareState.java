@@ -11,9 +11,10 @@ import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.picture.shapes.SignMeaning;
 
-/// The colour, the sign and the words for some records of a share group.
+/// The colour, the sign and the label for a span of records of a share group.
 public record ShareState(GroupView group, ShareSpan span) {
-    /// Only a member that holds or has finished the records is named.
+    /// The label of the span: the member that holds or has acknowledged the records, or else a word
+    /// for their state.
     public String byWhom(ShownNames names) {
         return switch (span.state()) {
             case ACQUIRED, ACKNOWLEDGED -> names.of(span.client());
@@ -45,7 +46,7 @@ public record ShareState(GroupView group, ShareSpan span) {
         };
     }
 
-    /// A sign that belongs to the group, the member and a replica.
+    /// The meaning of a sign that belongs to the group, the member and a replica.
     public SignMeaning meaning(Sign sign, Subject replica) {
         return SignMeaning.of(
                 sign,

@@ -10,15 +10,15 @@ import dev.vitrine.model.projection.wait.Majority;
 import java.util.List;
 
 /// Chooses whether the separate controllers are on the stage. A chapter that refers only to other
-/// things has none, unless their majority is lost.
+/// subjects omits them, unless their majority is lost.
 final class ShownControllers {
     private ShownControllers() {}
 
     static List<NodeView> of(StageScene scene) {
         List<NodeView> all =
                 scene.snapshot().nodes().stream().filter(node -> !node.broker()).toList();
-        // If only one step needs them, the cards have the room in the others. The grid can spare
-        // it.
+        // If only one step needs the controllers, the cards get their space in the other steps. The
+        // grid can spare the space.
         boolean isKept =
                 scene.needs() == null
                         || scene.chapterNeeds().stepsWithControllers() > 1
@@ -34,7 +34,7 @@ final class ShownControllers {
         return isNeeded && isExplained ? all : List.of();
     }
 
-    /// Whether the student is to act on it, or a text of the chapter refers to it.
+    /// Whether the student is to act on the controller, or a text of the chapter refers to it.
     private static boolean isMeant(StageScene scene, int node) {
         return scene.options().turn().stream()
                         .anyMatch(action -> TurnControl.verb(action, node) != null)

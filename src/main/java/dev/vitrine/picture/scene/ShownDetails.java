@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.stream.Stream;
 
-/// Decides which things show more than at rest: those that a text refers to, that the user has
-/// selected, or that are part of a trouble. A lesson chooses its signs by its references, so there
-/// this decides only about followers and wires.
+/// Decides which subjects get extra details: those that a text refers to, that the user has
+/// selected, or that are part of a trouble. A lesson chooses its signs by its references, so in a
+/// lesson this class decides only about followers and wires.
 public record ShownDetails(StageScene scene, ViewState.Attention attention) {
     /// A lag up to this is usual between two commits.
     private static final long USUAL_LAG_MAX = 4;
@@ -20,7 +20,7 @@ public record ShownDetails(StageScene scene, ViewState.Attention attention) {
         return attention.showsAll();
     }
 
-    /// Whether the legend and other words that are always true are shown.
+    /// Whether the legend and other labels that are always true are shown.
     public boolean ofStage() {
         return areAll() || scene.options().isLesson();
     }
@@ -33,7 +33,7 @@ public record ShownDetails(StageScene scene, ViewState.Attention attention) {
         return ofStage() || isWanted(new Subject.OfClient(name));
     }
 
-    /// Also if one of its consumers is selected.
+    /// Whether a group gets details. Selecting one of its consumers also counts.
     public boolean ofGroup(String name) {
         if (ofStage() || isWanted(new Subject.OfGroup(name))) {
             return true;
@@ -55,7 +55,8 @@ public record ShownDetails(StageScene scene, ViewState.Attention attention) {
         return ofStage() || isWanted(id);
     }
 
-    /// Whether the followers show what is in their records. A lesson on brokers compares them.
+    /// Whether the followers' cells show their records' texts. A lesson about brokers compares
+    /// them.
     public boolean ofFollowers(TopicPartition id) {
         return areAll()
                 || isWanted(id)

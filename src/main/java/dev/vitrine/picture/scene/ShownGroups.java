@@ -18,12 +18,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// The names of the groups that read each partition: those that own it, have committed for it, or
-/// have had a consumer of its topic.
+/// Finds the groups that read each partition: those that own it, have committed for it, or have had
+/// a consumer of its topic.
 ///
-/// In a chapter with references, groups that no text names give their room to those that one does.
+/// In a chapter with references, groups that no text names are omitted in favour of the named
+/// groups.
 public final class ShownGroups {
-    /// More groups on one partition have no signs.
+    /// The maximum number of groups that get signs at one partition.
     private static final int GROUPS_MAX = 3;
 
     private final Snapshot snapshot;
@@ -35,7 +36,7 @@ public final class ShownGroups {
     private final Map<TopicPartition, Set<String>> byPartition = new HashMap<>();
     private final Map<String, Set<String>> byTopic = new HashMap<>();
 
-    /// @param references those of the chapter
+    /// @param references the references of the chapter
 
     ShownGroups(Snapshot snapshot, List<Reference> references, ChapterNeeds chapterNeeds) {
         this.coming = chapterNeeds.consumers();
@@ -97,7 +98,7 @@ public final class ShownGroups {
                 .sum();
     }
 
-    /// The groups that get signs at a partition. If only some have room, those with members come
+    /// The groups that get signs at a partition. If there are too many, groups with members come
     /// first.
     public List<GroupView> shown(TopicPartition id) {
         return shown.computeIfAbsent(id, this::find);

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 ///   phase from 1 on
 public record ShownPhase(Episode episode, int index, double sent, boolean isSlow) {
 
-    /// How many times longer records and shapes are on their way in slow motion.
+    /// How many times longer records and shapes take to move in slow motion.
     private static final double SLOW_MOTION = 2;
 
     /// @param shown null between two episodes
@@ -34,7 +34,8 @@ public record ShownPhase(Episode episode, int index, double sent, boolean isSlow
         return sent >= 1;
     }
 
-    /// Whether the stage has the same layout for both. Only the message may be elsewhere.
+    /// Whether the stage has the same layout for both phases. Only the message's position may
+    /// differ.
     public boolean isLaidOutAs(ShownPhase other) {
         return index == other.index
                 && hasArrived() == other.hasArrived()

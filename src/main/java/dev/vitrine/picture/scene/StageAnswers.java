@@ -14,16 +14,15 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/// What the stage shows of a question whose answer is a place.
+/// The state of a question that is answered by a click on a spot of the stage.
 ///
-/// @param offered the places to click, in the order of [ShownQuestion#spots]; empty after the
-///   answer
-/// @param hasOthers whether some answers have no place
-/// @param own the place of the student's answer; null for none
-/// @param right the place of the right answer; null for none, and while it is not known
+/// @param offered the spots to click, in the order of [ShownQuestion#spots]; empty after the answer
+/// @param hasOthers whether some answers have no spot
+/// @param own the spot of the student's answer; null for none
+/// @param right the spot of the right answer; null for none, and while it is not known
 /// @param isJudged whether the right answer is known
 /// @param hidesResults whether every sign of the explanation waits for the answer
-/// @param isOpen whether any question waits for the student, also one without places
+/// @param isOpen whether any question waits for the student, also one without spots
 public record StageAnswers(
         List<Spot> offered,
         boolean hasOthers,
@@ -72,7 +71,7 @@ public record StageAnswers(
         }
         Spot own = spot(asked, asked.given());
         Spot right = spot(asked, asked.right());
-        // A wrong answer may name the right place, for a wrong reason.
+        // A wrong answer may name the right spot, for a wrong reason.
         boolean seemsRight = !asked.isRight() && Objects.equals(own, right);
         return new StageAnswers(
                 List.of(), false, seemsRight ? null : own, right, asked.right() != null);
@@ -82,8 +81,8 @@ public record StageAnswers(
         return answer == null ? null : asked.spots().get(answer);
     }
 
-    /// Whether the sign of a reference must wait for the student's answer. A sign of the
-    /// explanation must if it is at an offered place, or if the answer is true already and only has
+    /// Whether the reference's sign must stay hidden until the student answers. A sign of the
+    /// explanation must if it is at an offered spot, or if the answer is true already and only has
     /// to be found in an output.
     boolean isGivenAwayBy(Reference reference) {
         return reference.isResult()
@@ -102,19 +101,19 @@ public record StageAnswers(
                                 && spot.offset() < offsets.to()));
     }
 
-    /// Each place that the stage has to show.
+    /// Each spot that the stage has to show.
     Stream<Spot> all() {
         return Stream.concat(offered.stream(), Stream.of(own, right).filter(Objects::nonNull))
                 .distinct();
     }
 
-    /// Those of them that are offsets of a partition.
+    /// The spots that are offsets of the partition.
     public List<Spot> in(TopicPartition id) {
         Subject partition = new Subject.OfPartition(id.topic(), id.partition());
         return all().filter(each -> each.isOffset() && each.thing().equals(partition)).toList();
     }
 
-    /// One past the highest of these offsets; 0 if there is none.
+    /// One past the highest offset among the partition's spots; 0 if there is none.
     public long end(TopicPartition id) {
         return in(id).stream().mapToLong(each -> each.offset() + 1).max().orElse(0);
     }

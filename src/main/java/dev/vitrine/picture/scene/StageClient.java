@@ -78,12 +78,13 @@ public record StageClient(
         return clients;
     }
 
-    /// Its group is the one that it was started in, or for an external client the one it joined.
+    /// A consumer with the group that it was started in, or for an external client the group that
+    /// it joined.
     private static StageClient consumer(ClientView view, StageScene scene) {
         for (GroupView group : scene.groups()) {
             if (view.group().isEmpty() || view.group().equals(group.name())) {
                 for (MemberView member : group.members()) {
-                    // With the internals the stage says what the coordinator says.
+                    // With the internals, show the client id that the coordinator reports.
                     String client =
                             scene.options().showsInternals()
                                     ? member.clientId()
@@ -103,7 +104,7 @@ public record StageClient(
         return group != null && group.isShared();
     }
 
-    /// Whether it runs.
+    /// Whether the client is running.
     public boolean isHere() {
         return view == null || view.isHere();
     }

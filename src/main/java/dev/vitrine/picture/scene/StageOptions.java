@@ -20,17 +20,18 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
-/// What the stage shows besides the cluster.
+/// The options of the stage that do not come from the cluster: explained terms, references and the
+/// student's turn.
 ///
-/// @param isLesson whether it shows a lesson: in plain words, with few controls, and what the
-///   lesson does not point at is dimmed
+/// @param isLesson whether the stage shows a lesson: in plain words, with few controls, and with
+///   subjects dimmed that the lesson does not point at
 /// @param terms the terms that are explained; labels of others are left out
 /// @param turn the actions of the student's turn that are still to be done; their controls pulse
-/// @param actions all those of the step; a client that they start has an outline until then
-/// @param references what the texts of the step refer to. With references nothing is dimmed
+/// @param actions all actions of the step; a client that they start has an outline until then
+/// @param references the references in the step's texts. With references nothing is dimmed
 /// @param lit the reference that the mouse is on; null for none
-/// @param answers the places that answer the question of the step
-/// @param names what a translated lesson calls its clients and groups
+/// @param answers the spots that answer the question of the step
+/// @param names the display names of clients and groups in a translated lesson
 public record StageOptions(
         boolean isLesson,
         Set<Term> terms,
@@ -44,7 +45,7 @@ public record StageOptions(
     public static final StageOptions EXPLORE =
             new StageOptions(false, EnumSet.allOf(Term.class), List.of());
 
-    /// Lessons that show all labels say nothing about these.
+    /// The terms that stay unexplained even in a lesson that shows all labels.
     private static final Set<Term> BESIDE_LESSONS = EnumSet.of(Term.PORT, Term.INTERNAL_TOPIC);
 
     public StageOptions {
@@ -105,16 +106,16 @@ public record StageOptions(
                 .mayChange()
                 .forEach(each -> Term.called(each.setting()).ifPresent(terms::add));
         terms.removeAll(BESIDE_LESSONS);
-        // Its name would take the line of the marks that say what was read.
+        // The high watermark's label would take the line of the marks for read records.
         terms.remove(Term.HIGH_WATERMARK);
-        // The list offers each puzzle also before the lesson on rebalances.
+        // A student can open a puzzle before the lesson on rebalances, which explains generations.
         if (puzzle.references().stream().noneMatch(each -> each.sign() == Sign.GENERATION)) {
             terms.remove(Term.GENERATION);
         }
         return terms;
     }
 
-    /// What the stage calls a client or a group.
+    /// The display name of a client or a group.
     public String nameOf(String id) {
         return names.of(id);
     }
@@ -124,13 +125,14 @@ public record StageOptions(
         return terms.size() == Term.values().length;
     }
 
-    /// Whether every term is explained, also those that lessons leave out. Then clients show what
-    /// no term stands for: their settings and requests, their protocol, and outdated metadata.
+    /// Whether every term is explained, also those that lessons leave out. Then clients also show
+    /// details that have no term: their settings and requests, their protocol, and outdated
+    /// metadata.
     public boolean showsInternals() {
         return showsAll() && explains(Term.INTERNAL_TOPIC);
     }
 
-    /// Whether a text of the step refers to this sign of a thing, or to each sign of this kind.
+    /// Whether a text of the step refers to this sign of the subject, or to all signs of this kind.
     boolean refersTo(Sign sign, Subject thing) {
         return references.stream()
                 .filter(each -> each.sign() == sign)

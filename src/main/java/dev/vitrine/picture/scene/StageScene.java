@@ -36,8 +36,8 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// The nodes, partitions, clients and groups on the stage, in their order. It is immutable, and the
-/// same in each frame.
+/// The nodes, partitions, clients and groups on the stage, in their order. A scene is immutable,
+/// and the same in each frame.
 public final class StageScene {
     private final Snapshot snapshot;
     private final long nowMs;
@@ -67,14 +67,14 @@ public final class StageScene {
     private final ViewState viewState;
     private final List<PartitionView> partitions;
 
-    /// With everything that the snapshot has.
+    /// A still scene that omits nothing of the snapshot.
     public StageScene(
             Snapshot snapshot, long nowMs, StageOptions options, List<Transfer> transfers) {
         this(snapshot, nowMs, options, null, ViewState.STILL, transfers);
     }
 
-    /// @param needs of the step of a lesson; null to show everything
-    /// @param transfers the records that are on their way in a lesson
+    /// @param needs the needs of a lesson's step; null to show everything
+    /// @param transfers the records in transit
     public StageScene(
             Snapshot snapshot,
             long nowMs,
@@ -213,7 +213,7 @@ public final class StageScene {
         return PartState.of(snapshot, node).orWorse(troubles.of(new Subject.OfNode(node.id())));
     }
 
-    /// A group that shows its coordinator also shows that it has none.
+    /// If coordinators are shown, a group without a running coordinator is stuck.
     public PartState stateOf(GroupView group) {
         return showsCoordinators() && !hasCoordinator(group)
                 ? PartState.STUCK
@@ -247,7 +247,7 @@ public final class StageScene {
         return chapterNeeds;
     }
 
-    /// Whether texts refer to the stage. Then it leaves out what they do not need.
+    /// Whether texts refer to the stage. Then the stage omits the signs that they do not need.
     public boolean isFocused() {
         return isFocused;
     }
@@ -257,35 +257,37 @@ public final class StageScene {
         return Stream.concat(options.references().stream(), chapterNeeds.references().stream());
     }
 
-    /// Whether a sign is shown, where it is true. Its declaration decides.
+    /// Whether a sign is shown wherever it is true. Its declaration decides.
     public boolean shows(Sign sign) {
         return allows(sign) && isDue(sign, refersTo(sign));
     }
 
-    /// The same at a thing.
+    /// Whether a sign is shown at a subject.
     public boolean shows(Sign sign, Subject thing) {
         return allows(sign) && isDue(sign, refersTo(sign, thing));
     }
 
-    /// The same at an offset of a partition.
+    /// Whether a sign is shown at an offset of a partition.
     public boolean shows(Sign sign, TopicPartition id, long offset) {
         return allows(sign) && isDue(sign, options.refersTo(sign, id, offset));
     }
 
-    /// The same at the things and records of a meaning. Words that are no sign are always shown.
+    /// Whether a sign is shown at the subjects and offsets of its meaning. A note that is no sign
+    /// is always shown.
     public boolean shows(SignMeaning meaning) {
         Sign sign = meaning.sign();
         return sign == null || (allows(sign) && isDue(sign, refersTo(meaning)));
     }
 
-    /// Whether a step of the chapter may show a sign, so that it needs room from the first step on.
+    /// Whether a step of the chapter may show a sign, so that it needs space from the first step
+    /// on.
     public boolean willShow(Sign sign) {
         return sign.declaration().terms().stream().allMatch(this::willExplain)
                 && isDue(sign, chapterRefersTo(sign));
     }
 
-    /// Whether the terms of a sign are explained. That is enough for a part of it that is always
-    /// there, and for news.
+    /// Whether the terms of a sign are explained. That is enough for the permanent parts of a sign,
+    /// and for news.
     public boolean allows(Sign sign) {
         for (Term term : sign.declaration().terms()) {
             if (!options.explains(term)) {
@@ -295,7 +297,9 @@ public final class StageScene {
         return true;
     }
 
-    /// @param isReferenced whether the step refers to the sign at the place in question
+    /// Whether the sign's declared visibility lets this step show it.
+    ///
+    /// @param isReferenced whether the step refers to the sign at the position in question
     private boolean isDue(Sign sign, boolean isReferenced) {
         SignTrait bringer = sign.declaration().broughtBy();
         return switch (sign.declaration().visibility()) {
@@ -316,22 +320,22 @@ public final class StageScene {
         return has(options.references(), each -> each.sign() == sign);
     }
 
-    /// The same for any sign with a trait.
+    /// Whether a text of the step refers to any sign with the trait.
     public boolean refersTo(SignTrait trait) {
         return has(options.references(), each -> each.has(trait));
     }
 
-    /// The same for this sign of a thing, or each sign of this kind.
+    /// Whether a text of the step refers to this sign of the subject, or to all signs of this kind.
     public boolean refersTo(Sign sign, Subject thing) {
         return options.refersTo(sign, thing);
     }
 
-    /// The same for a sign with this meaning.
+    /// Whether a text of the step refers to a sign with this meaning.
     public boolean refersTo(SignMeaning meaning) {
         return options.refersTo(meaning);
     }
 
-    /// The same for this sign at an offset of a partition.
+    /// Whether a text of the step refers to this sign at an offset of a partition.
     public boolean refersTo(Sign sign, TopicPartition id, long offset) {
         return options.refersTo(sign, id, offset);
     }
@@ -345,12 +349,12 @@ public final class StageScene {
                         each instanceof Subject.OfReplica || each instanceof Subject.OfPartition);
     }
 
-    /// Whether the step refers to a thing, or to a sign of it.
+    /// Whether the step refers to the subject, or to one of its signs.
     public boolean refersTo(Subject thing) {
         return options.references().stream().anyMatch(each -> each.subjects().contains(thing));
     }
 
-    /// Whether a group or one of its consumers is such a thing.
+    /// Whether the group or one of its consumers matches the predicate.
     private boolean has(GroupView group, Predicate<Subject> wanted) {
         return wanted.test(new Subject.OfGroup(group.name()))
                 || snapshot.clients().stream()
@@ -375,7 +379,7 @@ public final class StageScene {
                 || refersTo(new Subject.OfGroup(client.groupName()));
     }
 
-    /// A note that is [#marked].
+    /// Creates a note that is [#marked].
     public Note note(String id, Note.Look look, SignMeaning meaning, String... forms) {
         return marked(Note.of(id, look, meaning, forms));
     }
@@ -396,7 +400,7 @@ public final class StageScene {
         return refersTo(sign) || has(chapterNeeds.references(), each -> each.sign() == sign);
     }
 
-    /// The same for any sign with a trait.
+    /// Whether a text of the chapter refers to any sign with the trait.
     public boolean chapterRefersTo(SignTrait trait) {
         return refersTo(trait) || has(chapterNeeds.references(), each -> each.has(trait));
     }
@@ -421,15 +425,15 @@ public final class StageScene {
         return willColourEpochs() && options.explains(Term.LEADER_EPOCH);
     }
 
-    /// The same by the end of the chapter. With all labels the colours would distract, unless the
-    /// chapter refers to them.
+    /// Whether records have the colours of their leader epochs by the end of the chapter. With all
+    /// labels the colours would distract, unless the chapter refers to them.
     public boolean willColourEpochs() {
         return options.isLesson()
                 && willExplain(Term.LEADER_EPOCH)
                 && (!options.showsAll() || chapterRefersTo(Sign.EPOCH_RECORDS));
     }
 
-    /// The note, with whether a text refers to it.
+    /// A copy of the note, marked as referenced if a text of the step refers to it.
     public Note marked(Note note) {
         return note.referenced(options.refersTo(note.meaning()));
     }
@@ -449,13 +453,13 @@ public final class StageScene {
         return viewState.isNarrow();
     }
 
-    /// The same with colours for topics that stand side by side.
+    /// A copy of this scene with colours for topics that stand side by side.
     public StageScene withTopicsInARow(List<String> shown) {
         return new StageScene(
                 snapshot, nowMs, options, needs, viewState.withTopicsInARow(shown), transfers);
     }
 
-    /// The same with the clients beside the brokers.
+    /// A copy of this scene with the clients beside the brokers.
     public StageScene wide() {
         return new StageScene(snapshot, nowMs, options, needs, viewState.wide(), transfers);
     }
@@ -470,7 +474,7 @@ public final class StageScene {
                                         || isShown(plan.topic()));
     }
 
-    /// The same for a consumer.
+    /// Whether a consumer is on the stage, or will be in this chapter.
     public boolean hasConsumers() {
         return !StageClient.right(this).isEmpty()
                 || starts(Action.StartConsumer.class)
@@ -489,7 +493,7 @@ public final class StageScene {
         return topics.stream().anyMatch(each -> each.name().equals(topic));
     }
 
-    /// Whether a topic is shown, or has a place for when the chapter makes it.
+    /// Whether a topic is shown, or has space reserved because the chapter will create it.
     public boolean willShow(String topic) {
         return isShown(topic)
                 || (leftOut.keepsChapter() && chapterNeeds.logs().partitions().containsKey(topic));
@@ -499,14 +503,14 @@ public final class StageScene {
         return leftOut;
     }
 
-    /// Those that have not left the stage.
+    /// The clients that are not left out.
     public List<ClientView> clients() {
         return snapshot.clients().stream()
                 .filter(client -> !leftOut.clients().contains(client.name()))
                 .toList();
     }
 
-    /// The first record that is on its way to a consumer; otherwise `next`.
+    /// The first offset that is in transit to a consumer; otherwise `next`.
     public long firstOnTheWay(TopicPartition id, String consumer, long next) {
         return transfers.stream()
                 .filter(transfer -> isRead(transfer, id) && transfer.client().equals(consumer))
@@ -514,7 +518,7 @@ public final class StageScene {
                 .reduce(next, Math::min);
     }
 
-    /// Whether a record is on its way to one of some consumers.
+    /// Whether a record is in transit to one of the consumers.
     public boolean isOnItsWay(TopicPartition id, long offset, List<ClientView> consumers) {
         return transfers.stream()
                 .anyMatch(transfer ->
@@ -569,7 +573,7 @@ public final class StageScene {
         return brokers;
     }
 
-    /// Those that are on the stage, and are no brokers.
+    /// The controllers on the stage that are not brokers.
     public List<NodeView> controllers() {
         return controllers;
     }
@@ -612,7 +616,8 @@ public final class StageScene {
         return internal.values().stream().anyMatch(here -> !here.isEmpty());
     }
 
-    /// Producers, admin clients and clients that have sent no such request yet.
+    /// The clients left of the brokers: producers, admin clients, and clients that have neither
+    /// written nor read yet.
     public List<ClientView> left() {
         return Collections.unmodifiableList(left);
     }
@@ -625,12 +630,13 @@ public final class StageScene {
         return snapshot.groups();
     }
 
-    /// Consumers without a group.
+    /// The consumers that are no members of a group.
     public List<ClientView> right() {
         return Collections.unmodifiableList(right);
     }
 
-    /// For a text about a thing. Its trouble comes before its own colour.
+    /// The colour for a text about the subject. A trouble's colour takes precedence over the
+    /// subject's own.
     public Colour colourOf(Subject thing) {
         return switch (thing) {
             case Subject.OfPartition(String topic, int number) ->
@@ -689,7 +695,8 @@ public final class StageScene {
                                 && !isOnlyArriving(node, each));
     }
 
-    /// A new replica begins empty. Only a known throttle is worth a sign on its broker.
+    /// Whether a replica is out of sync only because it is being added, and begins empty. That gets
+    /// a sign on its broker only if a throttle is known.
     private boolean isOnlyArriving(int node, PartitionView partition) {
         return partition.adding().contains(node)
                 && snapshot().throttling().of(partition, node).isEmpty();
@@ -700,7 +707,7 @@ public final class StageScene {
         return options.explains(Term.PARTITION);
     }
 
-    /// What the stage calls a client or a group.
+    /// The display name of a client or a group.
     public String nameOf(String id) {
         return options.nameOf(id);
     }

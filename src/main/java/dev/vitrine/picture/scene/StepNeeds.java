@@ -22,14 +22,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What a step needs on the stage: the things that it names or acts on. It comes from the lesson
-/// file and not from the cluster, so it stays the same during the step. [LeftOut] finds the rest.
+/// The subjects that a step names or acts on, and so needs on the stage. They come from the lesson
+/// file and not from the cluster, so they do not change during the step. [LeftOut] finds the
+/// subjects that the step does not need.
 ///
-/// @param earlier the things of each earlier step of its chapter
-/// @param later those of all later steps of its chapter
-/// @param showsClosed whether it refers to a sign that any closed client may have
-/// @param hasLanes whether its chapter shows answers or stopped requests between the producers and
-///   the brokers
+/// @param earlier the subjects of each earlier step of the chapter
+/// @param later the subjects of all later steps of the chapter
+/// @param showsClosed whether the step refers to a sign that any closed client may have
+/// @param hasLanes whether the chapter shows responses or stopped requests between the producers
+///   and the brokers
 /// @param isPuzzle whether the student's moves decide what happens. Then the stage shows troubles,
 ///   and leaves out nothing
 public record StepNeeds(
@@ -40,7 +41,7 @@ public record StepNeeds(
         boolean hasLanes,
         ChapterNeeds chapterNeeds,
         boolean isPuzzle) {
-    /// For a step whose texts say what happens.
+    /// Creates the needs of a step that is not a puzzle.
     public StepNeeds(
             List<Set<Subject>> earlier,
             Set<Subject> now,
@@ -51,8 +52,8 @@ public record StepNeeds(
         this(earlier, now, later, showsClosed, hasLanes, chapterNeeds, false);
     }
 
-    /// Both halves of a puzzle have the same stage. It makes no room for a solution, because that
-    /// would give a hint.
+    /// Both halves of a puzzle have the same stage. The stage reserves no space for a solution,
+    /// because that would give a hint.
     public static StepNeeds ofPuzzle(Lesson lesson) {
         boolean isGrid =
                 lesson.topology().topics().stream().mapToInt(Lesson.TopicPlan::partitions).sum()
@@ -74,9 +75,11 @@ public record StepNeeds(
                 true);
     }
 
-    /// The shared steps of a diagnosis make no room for its case, because that would give a hint.
+    /// The shared steps of a diagnosis reserve no space for its case, because that would give a
+    /// hint.
     ///
-    /// @param chapter from 0, like `index` of the step in it
+    /// @param chapter counted from 0
+    /// @param index of the step in the chapter, counted from 0
     public static StepNeeds of(Lesson lesson, int chapter, int index) {
         Diagnosis diagnosis = lesson.diagnosis();
         boolean isShared = diagnosis != null && index < diagnosis.shared().size();
@@ -111,7 +114,7 @@ public record StepNeeds(
                 List.of(), Set.of(), Set.of(), true, hasLanes, ChapterNeeds.of(lesson, 0));
     }
 
-    /// The needs of the last step, with those of what the student tries after it.
+    /// The needs of the last step, plus the subjects of the trial that follows it.
     public static StepNeeds ofTrial(Lesson lesson) {
         StepNeeds last =
                 of(
@@ -128,14 +131,14 @@ public record StepNeeds(
                 last.earlier, more, last.later, last.showsClosed, last.hasLanes, last.chapterNeeds);
     }
 
-    /// These needs, with what some more references name.
+    /// A copy that also needs the subjects of the given references.
     public StepNeeds with(List<Reference> references) {
         Set<Subject> more = new HashSet<>(now);
         references.forEach(each -> more.addAll(each.subjects()));
         return new StepNeeds(earlier, more, later, showsClosed, hasLanes, chapterNeeds);
     }
 
-    /// The things of all steps of its chapter.
+    /// The subjects of all steps of the chapter.
     public Set<Subject> ofChapter() {
         return Stream.concat(earlier.stream(), Stream.of(now, later))
                 .flatMap(Set::stream)
@@ -163,7 +166,8 @@ public record StepNeeds(
                     }
                 });
         spots(step).forEach(spot -> things.add(spot.thing()));
-        // A step may stop clients and delete topics only to make room. Otherwise it names them.
+        // A step may stop a client or delete a topic only to free space. If the step needs that
+        // subject, its text names it.
         step.actions().stream()
                 .filter(each ->
                         !(each instanceof Action.StopClient || each instanceof Action.DeleteTopic))
@@ -190,7 +194,7 @@ public record StepNeeds(
                 .toList();
     }
 
-    /// The places that answer the question of a step.
+    /// The spots on the stage that are answers to the step's question.
     static Stream<Spot> spots(Step step) {
         return switch (step.question()) {
             case Question.OfNumber question -> question.offsets().stream();

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.LongPredicate;
 
-/// What changed in the last seconds. A failover or a rebalance is too quick to watch, so free play
-/// marks its result for a while.
+/// Finds the leader changes and rebalances of the last seconds. They are too quick to watch, so
+/// free play marks their results for a while.
 public final class Traces {
     /// In the cluster's time, so a trace stays while time is paused.
     static final long SHOWN_MS = 8_000;
@@ -57,13 +57,13 @@ public final class Traces {
         return all.size() > 1 && !all.getLast().isOpen() && isFresh(all.getLast().toMs());
     }
 
-    /// The client from which each partition of a group has just gone to another one.
+    /// The previous owner of each partition that a recent rebalance gave to another client.
     private Map<TopicPartition, String> formerOwners(GroupView group) {
         return hasRebalanced(group) ? formerOwners(group, this::isFresh) : Map.of();
     }
 
-    /// Free play marks the partitions that have just moved. A lesson marks them in the step that
-    /// starts or ends a member.
+    /// The previous owner of each moved partition that the stage marks. Free play marks recent
+    /// moves. A lesson marks the moves in the step that starts or ends a member.
     public static Map<TopicPartition, String> formerOwners(StageScene scene, GroupView group) {
         if (!scene.options().isLesson()) {
             return scene.traces().formerOwners(group);
@@ -74,13 +74,15 @@ public final class Traces {
         return isOfStep && !scene.refersTo(Sign.CONTINUED) ? moved : Map.of();
     }
 
-    /// @param moved the former owners
+    /// Whether the action started a new owner or ended a previous owner of a moved partition.
+    ///
+    /// @param moved the previous owner of each moved partition
     private static boolean causes(
             Action action, Map<TopicPartition, String> moved, GroupView group) {
         Map<String, List<TopicPartition>> members = new LinkedHashMap<>();
         group.members().forEach(each -> members.put(each.clientId(), each.assignment()));
         if (action instanceof Action.StartConsumer(var plan)) {
-            // A member that starts in an empty group takes nothing from another.
+            // The first member of a group takes no partition from another member.
             return members.size() > 1
                     && members.getOrDefault(plan.name(), List.of()).stream()
                             .anyMatch(moved::containsKey);
@@ -89,7 +91,7 @@ public final class Traces {
         return !ended.isEmpty() && moved.containsValue(ended) && !members.containsKey(ended);
     }
 
-    /// Those of the last rebalance, however long ago.
+    /// The previous owners of the partitions that the last rebalance moved, however long ago.
     private static Map<TopicPartition, String> lastFormerOwners(GroupView group) {
         List<GroupHistory.Rebalance> all = group.past().rebalances();
         return formerOwners(group, atMs -> !all.isEmpty() && atMs >= all.getLast().fromMs());

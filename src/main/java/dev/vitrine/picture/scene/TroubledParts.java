@@ -15,7 +15,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// The parts of the stage that the standing troubles name. The sentence says the same troubles.
+/// Finds the subjects that the standing troubles name, and their states. So the stage agrees with
+/// the sentence, which reports the same troubles.
 public final class TroubledParts {
     /// For a lesson, whose texts say what is wrong. Colours could give the answer to its question
     /// away.
@@ -62,7 +63,7 @@ public final class TroubledParts {
             states.merge(harmed, stateOf(trouble.kind()), PartState::orWorse);
         }
         Cause cause = trouble.cause();
-        // A client that has ended shows that itself.
+        // The card of an ended client already shows that state.
         if (cause != null
                 && cause.kind() != Cause.Kind.CLIENT_GONE
                 && cause.kind() != Cause.Kind.PAST) {
@@ -81,7 +82,8 @@ public final class TroubledParts {
         };
     }
 
-    /// Of a client, a group, or a node whose disk or clock does harm.
+    /// The state of a client, a group, or a node with a harmful disk or clock fault. `HEALTHY` if
+    /// no trouble gives the subject a state.
     public PartState of(Subject thing) {
         return states.getOrDefault(thing, PartState.HEALTHY);
     }
@@ -90,7 +92,7 @@ public final class TroubledParts {
         return withLoss.contains(new Subject.OfPartition(id.topic(), id.partition()));
     }
 
-    /// Whether a trouble needs the details of a thing.
+    /// Whether a trouble requires the stage to draw the subject in detail.
     boolean needsDetailsOf(Subject thing) {
         return detailed.contains(thing) || states.containsKey(thing);
     }

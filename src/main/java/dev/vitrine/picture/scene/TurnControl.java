@@ -19,15 +19,16 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A control of the student's turn that belongs to a client.
+/// A button with which the student acts on a client during the student's turn.
 ///
-/// @param index of its action in the turn
-/// @param client the client's name; it has a card if it runs or ran
-/// @param produces whether the client belongs at the left
-/// @param words the text on it: `Close`
+/// @param index of the button's action in the turn
+/// @param client the client's name; the client has a card if it runs or ran
+/// @param produces whether the client is a producer, and so belongs at the left
+/// @param words the button's label: `Close`
 public record TurnControl(
         int index, String client, boolean produces, String words, Pulsing.Effect effect) {
-    /// The controls for the actions on clients. Those on brokers are on the brokers' cards.
+    /// The buttons for the turn's actions on clients. Actions on brokers use the buttons on the
+    /// brokers' cards.
     public static List<TurnControl> of(StageOptions options, Snapshot snapshot) {
         List<TurnControl> controls = new ArrayList<>();
         for (int i = 0; i < options.turn().size(); i++) {
@@ -96,7 +97,7 @@ public record TurnControl(
                 NumberFormats.grouped(send.records()), RecordNoun.of(topic, send.records()));
     }
 
-    /// Adds the element that makes a place a button.
+    /// Adds the clickable element of this button, with the given bounds.
     public void place(DrawingBuilder drawing, Box box) {
         DrawingAction action = new DrawingAction(DrawingAction.Verb.TURN, index);
         drawing.add(
@@ -112,7 +113,7 @@ public record TurnControl(
                         effect));
     }
 
-    /// The button on a broker's card that does an action; null if it has none for it.
+    /// The button on the broker's card that runs the action; null if the card has no such button.
     public static DrawingAction.@Nullable Verb verb(Action action, int node) {
         return switch (fault(action)) {
             case Fault.Kill(int killed, boolean powerLoss) when killed == node && !powerLoss ->
@@ -127,7 +128,7 @@ public record TurnControl(
             try {
                 return template.fault();
             } catch (FaultSyntaxException e) {
-                // Its brokers are not known yet.
+                // The brokers of the fault are not known yet.
                 return null;
             }
         }

@@ -13,7 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Finds records that a text counts, and offsets that it names, which the stage does not draw.
+/// Finds records and offsets that a lesson's text mentions but the stage does not draw.
 ///
 /// @param all the elements of the stage
 public record UndrawnRecords(List<DrawnElement> all) {
@@ -26,7 +26,7 @@ public record UndrawnRecords(List<DrawnElement> all) {
     private static final List<String> NUMBERS =
             List.of("two", "three", "four", "five", "six", "seven", "eight", "nine", "ten");
 
-    /// Clauses for the author of the lesson.
+    /// One warning for the lesson's author per undrawn offset or count.
     public List<String> in(List<Reference> references) {
         return Stream.concat(
                         references.stream().map(Reference::text).distinct().flatMap(this::offsets),
@@ -35,7 +35,8 @@ public record UndrawnRecords(List<DrawnElement> all) {
                 .toList();
     }
 
-    /// The offset after the last record has no cell, and a sign may say an offset itself.
+    /// Warns of each offset in the text that is not drawn. The offset after the last record needs
+    /// no cell, nor does an offset that a sign's label shows.
     private Stream<String> offsets(String text) {
         return cells().findAny().isEmpty()
                 ? Stream.empty()
@@ -67,8 +68,7 @@ public record UndrawnRecords(List<DrawnElement> all) {
                                 : Stream.empty());
     }
 
-    /// A phrase that begins with a number and a word for records, and refers to a sign at records
-    /// counts these records.
+    /// Warns if a phrase such as "three records" refers to a sign that covers fewer drawn records.
     private Optional<String> counted(Reference reference) {
         Matcher count = COUNT.matcher(reference.phrase());
         if (!reference.has(SignTrait.NEEDS_CELLS) || !count.find()) {

@@ -8,16 +8,16 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.Map;
 
-/// How the stage is viewed.
+/// The state of the stage's view, as opposed to the state of the cluster.
 ///
-/// @param isStill whether the picture must not depend on its time
+/// @param isStill whether the picture must not depend on the time
 /// @param pulsingEndMs when the controls of the student's turn stop pulsing, in the pulse's time
-/// @param isExplored whether a user can click it in free play
+/// @param isExplored whether the user can click the stage in free play
 /// @param isNarrow whether producers are above the brokers, and consumers below
 /// @param opened the only partition to show; null for all
-/// @param topicsInARow the topics of a chart that has them side by side
-/// @param scrolled the first offset in view, for each log that the user has scrolled back
-/// @param keptHues those that a lesson gave the partitions, by the id of their topic
+/// @param topicsInARow the topics of a chart that shows them side by side
+/// @param scrolled the first visible offset of each log that the user has scrolled back
+/// @param keptHues the hues that a lesson gave the partitions, by topic id
 public record ViewState(
         boolean isStill,
         long pulsingEndMs,
@@ -28,10 +28,10 @@ public record ViewState(
         Map<TopicPartition, Long> scrolled,
         Map<String, List<Integer>> keptHues,
         Attention attention) {
-    /// What the user wants to see in detail.
+    /// Determines which subjects the stage draws in detail.
     ///
-    /// @param pointedAt what the pointer or the keyboard's focus is on
-    /// @param phase of the episode that is played; null for none
+    /// @param pointedAt the subject under the pointer or with the keyboard focus
+    /// @param phase of the episode that is playing; null for none
     public record Attention(
             boolean showsAll,
             @Nullable Subject selection,

@@ -5,8 +5,8 @@ import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.model.projection.snapshot.Snapshot.GroupView;
 
-/// Finds the clients from outside that have committed no offset, such as a command of `kcat`. In
-/// free play they have one place from the start, and take no room from the others.
+/// Finds the external clients that have committed no offset, such as a `kcat` command. Free play
+/// reserves one area for them from the start, so they take no space from other clients.
 public record Visitors(StageScene scene) {
     public boolean has(String client) {
         Snapshot now = scene.snapshot();

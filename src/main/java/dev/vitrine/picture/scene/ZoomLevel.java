@@ -5,7 +5,7 @@ import static dev.vitrine.support.text.Texts.say;
 
 import java.util.Locale;
 
-/// The detail of the stage, least detailed first.
+/// The levels of detail of the stage, least detailed first.
 public enum ZoomLevel {
     /// A dot for each replica.
     MATRIX(english("Matrix"), english("one symbol per replica")),
@@ -24,22 +24,23 @@ public enum ZoomLevel {
         this.purpose = purpose;
     }
 
-    /// As the window names it.
+    /// The translated name that the window shows.
     public String word() {
         return say(word);
     }
 
-    /// As lessons name it.
+    /// The name in lesson files.
     public String id() {
         return word.toLowerCase(Locale.ROOT);
     }
 
-    /// What it shows, in words.
+    /// A translated description of the level.
     public String purpose() {
         return say(purpose);
     }
 
-    /// The next level, more detailed for a positive step; at the ends this one.
+    /// The level `step` levels away, clamped to the first and last level. A positive step gives
+    /// more detail.
     @SuppressWarnings("EnumOrdinal") // The levels are in the order of their detail.
     public ZoomLevel next(int step) {
         return values()[Math.clamp(ordinal() + step, 0, values().length - 1)];

@@ -13,7 +13,7 @@ public record Box(double x, double y, double width, double height) {
                 Math.abs(y2 - y1) + 2 * more);
     }
 
-    /// The smallest box around all of them; an empty box when there are none.
+    /// The smallest box around all the boxes; an empty box if the list is empty.
     public static Box union(List<Box> boxes) {
         Box all = boxes.isEmpty() ? new Box(0, 0, 0, 0) : boxes.getFirst();
         for (Box box : boxes) {
@@ -73,12 +73,12 @@ public record Box(double x, double y, double width, double height) {
                 && other.bottom() <= bottom();
     }
 
-    /// Whether they share more than an edge.
+    /// Whether the boxes share more than an edge.
     public boolean overlaps(Box other) {
         return x < other.right() && other.x < right() && y < other.bottom() && other.y < bottom();
     }
 
-    /// The box between this one and another, at a `share` of the way from 0 to 1.
+    /// Interpolates linearly between this box (`share` 0) and the other box (`share` 1).
     public Box towards(Box other, double share) {
         return new Box(
                 x + (other.x - x) * share,

@@ -2,19 +2,19 @@ package dev.vitrine.picture.shapes;
 
 import java.util.Locale;
 
-/// What a colour is for. Each has a looked-up colour `-v-…` of the same name in every theme's style
-/// sheet.
+/// The colours of a theme, named by purpose. Each has a looked-up colour `-v-…` of the same name in
+/// every theme's style sheet.
 public enum Colour {
-    /// Behind everything.
+    /// The background of the stage.
     STAGE,
     /// Side panels, the top bar, the cards of groups.
     PANEL,
     CARD,
     CARD_BORDER,
     TEXT,
-    /// Secondary text; at least 4.5:1 on stage, panel and card.
+    /// Secondary text; its contrast is at least 4.5:1 on stage, panel and card.
     MUTED,
-    /// Lines, dots and bars; at least 3:1.
+    /// Lines, dots and bars; their contrast is at least 3:1.
     FAINT,
     /// Leaders and the selection.
     ACCENT,
@@ -23,11 +23,11 @@ public enum Colour {
     GOOD_TEXT,
     WARNING,
     WARNING_TEXT,
-    /// The card of something that is alive, but does not do its work.
+    /// The card of a subject that runs, but does not do its work.
     WARNING_CARD,
     DANGER,
     DANGER_TEXT,
-    /// The card of something that is dead or refused.
+    /// The card of a subject that is dead or refused.
     DEAD_CARD,
     DEAD_BORDER,
     DEAD_CELL,
@@ -59,20 +59,20 @@ public enum Colour {
     CYAN,
     SLATE;
 
-    /// Hues there are; partitions beyond share them.
+    /// The number of hues. Further partitions reuse them.
     public static final int HUES = 6;
 
-    /// Blue, pink and green come first. The last one is also the colour of the first group.
+    /// Blue, pink and green come first. The last hue is also the colour of the first group.
     private static final Colour[] HUE_FILLS = {HUE_2, HUE_5, HUE_3, HUE_1, HUE_6, HUE_4};
 
     private static final Colour[] HUE_TEXTS = {
         HUE_2_TEXT, HUE_5_TEXT, HUE_3_TEXT, HUE_1_TEXT, HUE_6_TEXT, HUE_4_TEXT
     };
 
-    /// Blue, green and purple, and then the others.
+    /// The hue numbers for successive leader epochs: blue, green and purple come first.
     private static final int[] EPOCH_HUES = {0, 2, 5, 1, 4, 3};
 
-    /// The fill of the n-th hue; any number.
+    /// The fill colour of the n-th hue; `n` wraps around.
     public static Colour hue(int n) {
         return HUE_FILLS[Math.floorMod(n, HUES)];
     }
@@ -82,7 +82,7 @@ public enum Colour {
         return EPOCH_HUES[Math.floorMod(leaderEpoch, HUES)];
     }
 
-    /// The n-th hue for text; any number.
+    /// The text colour of the n-th hue; `n` wraps around.
     public static Colour hueText(int n) {
         return HUE_TEXTS[Math.floorMod(n, HUES)];
     }

@@ -7,9 +7,10 @@ import java.util.List;
 /// A picture of one moment.
 ///
 /// @param width in pixels at 100 %
-/// @param shapes to paint, in order
-/// @param elements what the shapes show; where two overlap, the later one is on top
-/// @param keys one for each shape, in their order; empty for a drawing that never moves
+/// @param shapes in painting order
+/// @param elements describe the areas of the picture; where two overlap, the later element is on
+///   top
+/// @param keys one for each shape, in the same order; empty for a drawing that never moves
 public record Drawing(
         double width,
         double height,
@@ -23,7 +24,7 @@ public record Drawing(
         this(width, height, shapes, elements, List.of());
     }
 
-    /// The topmost element at a point.
+    /// The topmost element at a point, ignoring signs; null if there is none.
     public @Nullable DrawnElement at(double x, double y) {
         for (int i = elements.size() - 1; i >= 0; i--) {
             DrawnElement element = elements.get(i);

@@ -4,8 +4,8 @@ import java.util.Locale;
 
 /// The action of a button on the stage.
 ///
-/// @param node the node's id; for [Verb#TURN] the action's place in the student's turn, and for
-///   [Verb#ANSWER] the answer's place among those on the stage
+/// @param node the node's id; for [Verb#TURN] the action's index in the student's turn, and for
+///   [Verb#ANSWER] the index among the answers on the stage
 public record DrawingAction(Verb verb, int node) {
     public enum Verb {
         /// Stops the process abruptly, like a crash.
@@ -15,7 +15,7 @@ public record DrawingAction(Verb verb, int node) {
         RESTART,
         /// Shows more actions.
         MORE,
-        /// Does an action of the student's turn in a lesson.
+        /// Runs an action of the student's turn in a lesson.
         TURN,
         /// Chooses an answer to the question of a lesson.
         ANSWER

@@ -27,7 +27,7 @@ public final class DrawingBuilder {
     private final List<ShapeKey> keys = new ArrayList<>();
     private ShapeKey key = ShapeKey.NONE;
 
-    /// See [#as].
+    /// Restores the previous shape key when closed. See [#as].
     public interface Scope extends AutoCloseable {
         @Override
         void close();
@@ -39,7 +39,7 @@ public final class DrawingBuilder {
         this(measure, Snapshot.EMPTY);
     }
 
-    /// @param snapshot has the names that [#fitName] keeps apart
+    /// @param snapshot supplies the names that [#fitName] must keep distinguishable
     public DrawingBuilder(TextMeasure measure, Snapshot snapshot) {
         this.measure = measure;
         this.snapshot = snapshot;
@@ -71,22 +71,21 @@ public final class DrawingBuilder {
         elements.add(element);
     }
 
-    /// Adds an element below those that were added since there were `below` elements.
+    /// Inserts an element at index `below`, so that it lies under the elements added since that
+    /// count.
     public void add(int below, DrawnElement element) {
         elements.add(below, element);
     }
 
-    /// How many elements there are.
     public int elementCount() {
         return elements.size();
     }
 
-    /// The elements so far.
+    /// An unmodifiable view of the elements added so far.
     public List<DrawnElement> elements() {
         return Collections.unmodifiableList(elements);
     }
 
-    /// The shapes so far.
     List<Shape> shapes() {
         return shapes;
     }
@@ -97,7 +96,7 @@ public final class DrawingBuilder {
 
     /// Adds a line of text that starts at `x`, centred vertically at `centreY`.
     ///
-    /// @return its right end
+    /// @return the x of the label's right edge
     public double label(
             double x, double centreY, String text, TextStyle style, Colour colour, Paint on) {
         return label(x, centreY, text, style, Paint.of(colour), on);
@@ -110,7 +109,7 @@ public final class DrawingBuilder {
         return line.box().right();
     }
 
-    /// The line that [#label] would add, without adding it.
+    /// Creates the label that [#label] would add, without adding it.
     public Shape.Label line(
             double x, double centreY, String text, TextStyle style, Paint paint, Paint on) {
         double height = style.height();
@@ -129,7 +128,7 @@ public final class DrawingBuilder {
         label(centreX - measure.width(text, style) / 2, centreY, text, style, colour, on);
     }
 
-    /// Explains in the middle why the drawing is empty.
+    /// Adds a centred message that explains why the drawing is empty.
     public void emptyMessage(double width, double height, String why) {
         labelCentred(
                 width / 2,
@@ -140,7 +139,8 @@ public final class DrawingBuilder {
                 Paint.of(Colour.STAGE));
     }
 
-    /// The text, or as much of it as fits with an ellipsis; empty when not even that fits.
+    /// Truncates the text with an ellipsis if it exceeds the width; empty if not even one letter
+    /// fits.
     public String fit(String text, double width, TextStyle style) {
         if (measure.width(text, style) <= width) {
             return text;
@@ -158,13 +158,13 @@ public final class DrawingBuilder {
         return low == 0 ? "" : text.substring(0, low).strip() + ELLIPSIS;
     }
 
-    /// The name of a topic, a group or a client. If it does not fit and others begin alike, the
-    /// part in which it differs is kept.
+    /// Shortens the name of a topic, group or client to the width. If other names have the same
+    /// prefix, the part that differs is kept.
     public String fitName(String name, double width, TextStyle style) {
         return fitName(name, List.of(), width, style);
     }
 
-    /// @param beside names that the cluster may not have yet
+    /// @param beside more names to stay distinct from, which the cluster may not have yet
     public String fitName(String name, List<String> beside, double width, TextStyle style) {
         if (measure.width(name, style) <= width) {
             return name;
@@ -179,7 +179,7 @@ public final class DrawingBuilder {
                                 text -> measure.width(text, style) <= width));
     }
 
-    /// All names of the kinds that have this one.
+    /// All topic, group or client names, depending on which of these lists contain the name.
     private List<String> namesLike(String name) {
         Stream<String> members =
                 snapshot.groups().stream()
@@ -197,8 +197,8 @@ public final class DrawingBuilder {
                 .toList();
     }
 
-    /// A partition's name, or as much of its topic as fits with an ellipsis before its number: only
-    /// the number distinguishes the partitions of a topic.
+    /// Shortens a partition's name to the width. The topic is truncated and the number is kept,
+    /// because only the number distinguishes the partitions of a topic.
     public String fit(TopicPartition id, double width, TextStyle style) {
         String whole = id.toString();
         if (measure.width(whole, style) <= width) {
@@ -209,9 +209,9 @@ public final class DrawingBuilder {
         return topic.isEmpty() ? fit(whole, width, style) : topic + number;
     }
 
-    /// Adds a framed text that is `height` high.
+    /// Adds a label in a framed plate.
     ///
-    /// @return its box
+    /// @return the bounds of the plate
     public Box badge(
             double x,
             double centreY,
@@ -229,16 +229,17 @@ public final class DrawingBuilder {
         return box;
     }
 
-    /// Adds the element of a sign, so that texts can refer to it. The mouse and the keyboard skip
-    /// it.
+    /// Adds the element of a sign, so that texts can refer to the sign. The mouse and the keyboard
+    /// skip this element.
     public void sign(String id, String text, Box box, SignMeaning meaning) {
         add(new DrawnElement(id, DrawnElement.Role.SIGN, text, "", "", box).with(meaning));
     }
 
-    /// Adds a word in a rounded plate, centred at a point. It is [#PILL_HEIGHT] high.
+    /// Adds a label in a rounded plate, centred at a point and [#PILL_HEIGHT] high.
     ///
-    /// @param colour a colour for text; a filled plate has it, with letters in the colour of a card
-    /// @return its box
+    /// @param colour a text colour. If `isFilled`, it fills the plate, and the label has the card
+    ///   colour
+    /// @return the bounds of the plate
     public Box pill(double centreX, double centreY, String text, Colour colour, boolean isFilled) {
         double width = pillWidth(text);
         Box box =

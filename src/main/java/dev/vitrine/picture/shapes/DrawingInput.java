@@ -12,14 +12,13 @@ import java.util.List;
 ///
 /// @param nowMs the engine's time to show, not before the snapshot's
 /// @param width in pixels at 100 %
-/// @param travelMs how long, of the engine's time, a request is on its way in the picture; zero or
-///   less shows none on their way
+/// @param travelMs how long a request is drawn in flight, in the engine's time; zero or less draws
+///   no request in flight
 /// @param highlight records that the user asked to see
-/// @param pointedOut what a lesson points at
+/// @param pointedOut the subjects that a lesson points at
 /// @param palette knows which text colour is readable on a hue, and how pale a follower is
-/// @param frameMs the pulse's time, for what moves on the screen and not in the engine, such as
-///   from one zoom level to another; only differences mean something. [#NO_PULSE] for a single
-///   picture
+/// @param frameMs the pulse's time, for animations that do not follow the engine's time, such as a
+///   change of zoom level; only differences are meaningful. [#NO_PULSE] for a still picture
 public record DrawingInput(
         Snapshot snapshot,
         long nowMs,
@@ -33,7 +32,7 @@ public record DrawingInput(
         long frameMs) {
     public static final long NO_PULSE = -1;
 
-    /// A single picture.
+    /// Creates the input for a still picture without highlights.
     public DrawingInput(
             Snapshot snapshot,
             long nowMs,
@@ -55,7 +54,7 @@ public record DrawingInput(
                 NO_PULSE);
     }
 
-    /// The same with another snapshot.
+    /// A copy with another snapshot.
     public DrawingInput with(Snapshot other) {
         return new DrawingInput(
                 other,

@@ -4,8 +4,8 @@ import dev.vitrine.model.projection.snapshot.Snapshot;
 
 import org.jspecify.annotations.Nullable;
 
-/// Draws a moment. A source may have state besides its input: how the user looks at it (zoom,
-/// filter, unfolded parts), and what its setters were given, such as the options of a lesson.
+/// Turns a snapshot into a drawing. A source may have state besides its input: view settings (zoom,
+/// filter, unfolded parts), and values from its setters, such as the options of a lesson.
 public interface DrawingSource {
     /// Short and unique: `stage`, `timeline`.
     String id();
@@ -16,14 +16,15 @@ public interface DrawingSource {
     /// One sentence for screen readers about the whole drawing.
     String describe(Snapshot snapshot);
 
-    /// All that the drawing shows, one sentence a line. It does not depend on the size of `input`.
+    /// A full text description of the drawing, one sentence per line. The size of `input` does not
+    /// affect it.
     default String description(DrawingInput input) {
         return describe(input.snapshot());
     }
 
-    /// The state that the newest drawing shows. It may be behind the cluster.
+    /// The snapshot that the latest drawing shows, which may lag behind the cluster.
     ///
-    /// @param newest the state that this drawing was asked for
+    /// @param newest the snapshot that was passed for that drawing
     default Snapshot drawnOf(Snapshot newest) {
         return newest;
     }
@@ -33,14 +34,14 @@ public interface DrawingSource {
         return false;
     }
 
-    /// A gesture of the mouse or the keyboard.
+    /// Handles a mouse or keyboard gesture.
     ///
     /// @return whether a redraw is needed
     default boolean moved(Gesture gesture) {
         return false;
     }
 
-    /// The mouse is over an element, or over none any more.
+    /// Called when the mouse enters an element, or with null when it is over no element.
     ///
     /// @return whether a redraw is needed
     default boolean hovered(@Nullable DrawnElement element) {
@@ -52,22 +53,23 @@ public interface DrawingSource {
         return element.action() != null;
     }
 
-    /// An element was clicked, or Enter was pressed on it. Called before the view handles it.
+    /// Called for a click or Enter on an element, before the view handles the event.
     ///
-    /// @return whether this source handled it; then a redraw is needed
+    /// @return whether this source handled the event; then a redraw is needed
     default boolean pressed(DrawnElement element) {
         return false;
     }
 
-    /// A place was clicked that has nothing to select or press.
+    /// Called for a click at a point that has no element to select or press.
     ///
-    /// @return whether this source handled it; then a redraw is needed
+    /// @return whether this source handled the click; then a redraw is needed
     default boolean pressed(double x, double y) {
         return false;
     }
 
-    /// @param kind what the user did
-    /// @param x where the mouse is, in the drawing
+    /// A drag, scroll, zoom or navigation input of the user.
+    ///
+    /// @param x the mouse position, in the drawing's coordinates
     /// @param dx pixels since the last gesture; for a wheel, the pixels to scroll
     record Gesture(Kind kind, double x, double y, double dx, double dy) {
         public enum Kind {

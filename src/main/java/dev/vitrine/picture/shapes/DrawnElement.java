@@ -4,19 +4,19 @@ import dev.vitrine.model.projection.snapshot.Subject;
 
 import org.jspecify.annotations.Nullable;
 
-/// Something on the stage, described for the mouse, tooltips, screen readers and tests.
+/// Describes an area of a drawing for the mouse, tooltips, screen readers and tests.
 ///
-/// The id, text, state and tip are only shown or compared as a whole. Code learns what an element
-/// stands for from its subject, action and value.
+/// The id, text, state and tip are only shown or compared as a whole. Code identifies an element by
+/// its subject, action and value.
 ///
 /// @param id unique in the drawing and the same in every frame: `broker-2`, `replica-orders-1@3`,
 ///   `kill-2`
-/// @param text the text on it, and the meaning of its signs
-/// @param state its state in one word
+/// @param text the element's visible text, and the meaning of its signs
+/// @param state the element's state in one word
 /// @param tip the full description
-/// @param subject what a click selects; null for a button
-/// @param action what a click does; only for a button
-/// @param value what it stands for in the source that drew it; null if the source needs nothing
+/// @param subject the subject that a click selects; null for a button
+/// @param action the action that a click runs; only for a button
+/// @param value data for the source that drew the element; null if the source needs none
 public record DrawnElement(
         String id,
         Role role,
@@ -27,8 +27,8 @@ public record DrawnElement(
         @Nullable Subject subject,
         @Nullable DrawingAction action,
         @Nullable Value value) {
-    /// What an element stands for, such as an offset or a range of bytes. A source defines the
-    /// types that it needs. Values are immutable, and equal if they mean the same.
+    /// The data that an element represents, such as an offset or a range of bytes. A source defines
+    /// the types that it needs. Values are immutable, and equal if they mean the same.
     public interface Value {}
 
     public enum Role {
@@ -80,17 +80,17 @@ public record DrawnElement(
         this(id, role, text, state, tip, bounds, null, null);
     }
 
-    /// The same thing somewhere else.
+    /// A copy with other bounds.
     public DrawnElement at(Box box) {
         return new DrawnElement(id, role, text, state, tip, box, subject, action, value);
     }
 
-    /// The same element with a value.
+    /// A copy with another value.
     public DrawnElement with(@Nullable Value other) {
         return new DrawnElement(id, role, text, state, tip, bounds, subject, action, other);
     }
 
-    /// The same element in another place, with a prefix before its id.
+    /// A copy with other bounds, and with a prefix before its id.
     public DrawnElement copy(String prefix, Box place) {
         return new DrawnElement(prefix + id, role, text, state, tip, place, subject, action, value);
     }

@@ -9,17 +9,18 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/// Finds what overlaps, is cut off or is too small in a drawing. It paints no pixels.
+/// Finds shapes and elements of a drawing that overlap, are cut off or are too small. The check
+/// paints no pixels.
 public final class LayoutFaults {
     /// In pixels of the screen.
     private static final double TEXT_SIZE_MIN = 11;
 
-    /// Boxes may share this much, because positions are rounded.
+    /// The overlap in pixels that is tolerated, because positions are rounded.
     private static final double ROUNDING = 0.5;
 
     private static final Set<Role> CARDS = Set.of(Role.BROKER, Role.CLIENT, Role.GROUP);
 
-    /// Two elements of one of these roles never share a place.
+    /// Two elements that have the same one of these roles must not overlap.
     private static final Set<Role> SIDE_BY_SIDE =
             Set.of(Role.REPLICA, Role.MEMBER, Role.PARTITION, Role.BUTTON, Role.RECORD);
 
@@ -39,18 +40,18 @@ public final class LayoutFaults {
         }
     }
 
-    /// @param what the texts or ids, and their boxes
+    /// @param what the affected texts or ids, with their bounds
     public record Fault(Kind kind, String what) {}
 
     private final List<Fault> found = new ArrayList<>();
     private final List<Shape> shapes;
 
-    /// The shapes that are not translucent, and so hide what is below them.
+    /// The shapes that are not translucent, and so hide the shapes below them.
     private final Set<Shape> opaque = Collections.newSetFromMap(new IdentityHashMap<>());
 
     private final List<DrawnElement> elements;
 
-    /// What the user can see. A view scrolls down, but not sideways.
+    /// The area that the user can see. A view scrolls down, but not sideways.
     private final Box visible;
 
     private LayoutFaults(Drawing drawing, double width, double height) {
@@ -61,7 +62,7 @@ public final class LayoutFaults {
     }
 
     /// @param width of the view, at 100 %
-    /// @param scale pixels of the screen for each of the drawing's
+    /// @param scale screen pixels per pixel of the drawing
     public static List<Fault> of(Drawing drawing, double width, double height, double scale) {
         LayoutFaults faults = new LayoutFaults(drawing, width, height);
         faults.checkShapes(scale);
@@ -69,7 +70,7 @@ public final class LayoutFaults {
         return faults.found;
     }
 
-    /// The shapes in the order of painting, with those that are fading in or out.
+    /// The shapes in painting order, with each translucent group replaced by its shapes.
     public static List<Shape> flat(List<Shape> shapes) {
         return shapes.stream()
                 .flatMap(shape ->
@@ -192,7 +193,8 @@ public final class LayoutFaults {
         return " (%.0f, %.0f, %.0f×%.0f)".formatted(box.x(), box.y(), box.width(), box.height());
     }
 
-    /// A log that lies across several brokers covers their edges.
+    /// Whether the text lies on a log that is wider than the card. Such a log spans several brokers
+    /// and covers their edges.
     private boolean liesOnWideLog(Box text, DrawnElement card) {
         return elements.stream()
                 .anyMatch(each ->

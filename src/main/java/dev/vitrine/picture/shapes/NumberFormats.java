@@ -6,8 +6,8 @@ import dev.vitrine.support.text.Texts;
 
 import java.util.Locale;
 
-/// Numbers and durations as the window writes them: thin spaces between thousands, and before the
-/// decimals what the language has there.
+/// Formats numbers and durations for the window, with thin spaces between thousands and the decimal
+/// separator of the current language.
 public final class NumberFormats {
     public static final char THIN_SPACE = '\u2009';
 

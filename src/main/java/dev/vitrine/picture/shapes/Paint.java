@@ -7,10 +7,10 @@ import org.jspecify.annotations.Nullable;
 import java.util.EnumMap;
 import java.util.Map;
 
-/// An opaque fill: a colour of the theme, or one that is mixed with another paint.
+/// An opaque fill: a colour of the theme, alone or mixed with another paint.
 ///
 /// @param share of `colour`, 0 to 1; the rest is `base`
-/// @param base none for a plain colour
+/// @param base null for a plain colour
 public record Paint(Colour colour, double share, @Nullable Paint base) {
     public Paint {
         if (share < 0 || share > 1) {
@@ -30,7 +30,7 @@ public record Paint(Colour colour, double share, @Nullable Paint base) {
         return new Paint(colour, share, base);
     }
 
-    /// The paint between this one and another, at a share of the way from 0 to 1.
+    /// Interpolates between this paint (`way` 0) and the other paint (`way` 1).
     public Paint towards(Paint other, double way) {
         if (way >= 1 || equals(other)) {
             return other;

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// The colours of one theme, for what is drawn on a canvas.
+/// The RGB values of one theme's colours, for painting on a canvas.
 public final class Palette {
     private static final Pattern LOOKED_UP =
             Pattern.compile("(-v-[a-z0-9-]+)\\s*:\\s*(#[0-9a-fA-F]{6})\\s*;");
@@ -21,7 +21,7 @@ public final class Palette {
 
     /// Reads the looked-up colours of a style sheet.
     ///
-    /// @param paleShare how much of its hue a follower's cell has
+    /// @param paleShare the share of the partition's hue in a follower's cell, 0 to 1
     /// @throws IllegalStateException when the sheet lacks a colour
     public static Palette read(String styleSheet, double paleShare) {
         Map<String, Rgb> found = new java.util.TreeMap<>();
@@ -55,7 +55,7 @@ public final class Palette {
                 : color(base).towards(color(paint.colour()), paint.share());
     }
 
-    /// A colour as CSS has it: `#2563eb`.
+    /// The paint in CSS notation: `#2563eb`.
     public String hex(Paint paint) {
         Rgb color = color(paint);
         return String.format(
@@ -66,7 +66,8 @@ public final class Palette {
                 Math.round(color.blue() * 255.0));
     }
 
-    /// The paint that a drawing has with this palette, where it has `paint` with another one.
+    /// Converts a paint that was made for the `other` palette, by replacing that palette's pale
+    /// share with this palette's.
     public Paint inPlaceOf(Paint paint, Palette other) {
         Paint base = paint.base();
         return base == null
@@ -77,7 +78,7 @@ public final class Palette {
                         inPlaceOf(base, other));
     }
 
-    /// How much of its hue a follower's cell has.
+    /// The share of the partition's hue in a follower's cell, 0 to 1.
     public double paleShare() {
         return paleShare;
     }

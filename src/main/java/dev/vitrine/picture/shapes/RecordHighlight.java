@@ -8,8 +8,8 @@ import java.util.Map;
 
 /// Records that the user asked to see. Every view highlights them.
 ///
-/// @param what in words: `5 acknowledged, lost`; empty for none
-/// @param lost whether the lost records at these offsets are meant, not the current ones
+/// @param what a description, such as `5 acknowledged, lost`; empty for none
+/// @param lost whether the lost records at these offsets are meant, not the current records
 /// @param ranges by partition, in order, at most [#RANGES_MAX] in all
 public record RecordHighlight(String what, boolean lost, Map<TopicPartition, List<Range>> ranges) {
     public static final RecordHighlight NONE = new RecordHighlight("", false, Map.of());

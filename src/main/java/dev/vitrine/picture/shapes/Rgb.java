@@ -2,7 +2,7 @@ package dev.vitrine.picture.shapes;
 
 import java.util.HexFormat;
 
-/// A colour. Each part is between 0 and 1.
+/// A colour whose channels are between 0 and 1.
 public record Rgb(float red, float green, float blue) {
     /// @param css such as `#2563eb`
     static Rgb parse(String css) {

@@ -3,9 +3,9 @@ package dev.vitrine.picture.shapes;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The way on which a record or a request travels.
+/// The path along which a record or a request travels.
 ///
-/// @param legs each begins where the one before ends
+/// @param legs each leg begins where the previous leg ends
 public record Route(List<Shape.Wire> legs) {
 
     public record Point(double x, double y) {}
@@ -14,7 +14,8 @@ public record Route(List<Shape.Wire> legs) {
         return new Route(List.of(wire));
     }
 
-    /// From point to point. A leg that is neither horizontal nor vertical is a curve.
+    /// Creates a route through the points. A leg that is neither horizontal nor vertical is a
+    /// curve.
     public static Route through(List<Point> points) {
         List<Shape.Wire> legs = new ArrayList<>();
         for (int i = 1; i < points.size(); i++) {
@@ -33,7 +34,7 @@ public record Route(List<Shape.Wire> legs) {
         return new Route(legs);
     }
 
-    /// @param share of the way, 0 to 1
+    /// @param share of the route's length, 0 to 1
     public Point at(double share) {
         double left = share * legs.stream().mapToDouble(Route::length).sum();
         for (Shape.Wire leg : legs) {

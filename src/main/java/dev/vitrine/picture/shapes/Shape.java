@@ -8,7 +8,7 @@ import java.util.List;
 
 /// A shape to paint. A drawing is a list of shapes; later ones cover earlier ones.
 public sealed interface Shape {
-    /// Letters and signs may reach out of their boxes by this much.
+    /// How many pixels a label or an icon may extend beyond its box.
     double LABEL_SPACING = 4;
 
     double ICON_SPACING = 3;
@@ -22,7 +22,7 @@ public sealed interface Shape {
         return List.of(bounds());
     }
 
-    /// Whether it may touch an area.
+    /// Whether the shape may touch a pixel of the area.
     default boolean reaches(Box area) {
         return bounds().overlaps(area);
     }
@@ -61,9 +61,9 @@ public sealed interface Shape {
 
     /// A line of text. The box surrounds its letters.
     ///
-    /// @param on what it stands on, for its contrast
+    /// @param on the background behind the text, for its contrast
     record Label(Box box, String text, TextStyle style, Paint paint, Paint on) implements Shape {
-        /// The same line somewhere else. Its box keeps the size of its letters.
+        /// A copy at the left edge of another box, centred vertically. The label keeps its size.
         public Label at(Box other) {
             double top = other.y() + (other.height() - box.height()) / 2;
             return new Label(
@@ -82,7 +82,7 @@ public sealed interface Shape {
     /// @param pitch from one cell's left edge to the next one's
     record Cells(Box first, double pitch, int count, Look look, Paint paint, Paint on)
             implements Shape {
-        /// The first cells.
+        /// A copy with only the first `fewer` cells.
         public Cells of(int fewer) {
             return new Cells(first, pitch, fewer, look, paint, on);
         }
@@ -92,7 +92,7 @@ public sealed interface Shape {
             return new Cells(box(n), pitch, count - n, look, paint, on);
         }
 
-        /// The box of the n-th.
+        /// The bounds of the n-th cell, counted from 0.
         public Box box(int n) {
             return new Box(first.x() + n * pitch, first.y(), first.width(), first.height());
         }
@@ -149,7 +149,7 @@ public sealed interface Shape {
             return Box.around(left, top, right, bottom, width + 1);
         }
 
-        /// Most of the box around a path with corners is empty.
+        /// Tests each segment, because most of the box around a path with corners is empty.
         @Override
         public boolean reaches(Box area) {
             for (int i = 1; i < xs.size(); i++) {
@@ -164,8 +164,7 @@ public sealed interface Shape {
 
     /// A curve from left to right with horizontal ends.
     ///
-    /// @param horizontal where it passes horizontally between two rows of cards; null for a direct
-    ///   curve
+    /// @param horizontal the segment that passes between two rows of cards; null for a direct curve
     record Wire(
             double x1,
             double y1,
@@ -184,12 +183,12 @@ public sealed interface Shape {
             this(x1, y1, x2, y2, width, paint, dash, null);
         }
 
-        /// The same curve in another colour and width.
+        /// A copy with another paint and width.
         public Wire in(Paint other, double wide) {
             return new Wire(x1, y1, x2, y2, wide, other, dash, horizontal);
         }
 
-        /// From and to the same points, but with a horizontal part.
+        /// A copy with the same end points that passes through the horizontal segment.
         public Wire through(HorizontalRun between) {
             return new Wire(x1, y1, x2, y2, width, paint, dash, between);
         }
@@ -226,7 +225,7 @@ public sealed interface Shape {
             return bounds().overlaps(area) && areas().stream().anyMatch(area::overlaps);
         }
 
-        /// The point at a share of the way, 0 to 1.
+        /// The x coordinate at a share `t` of the wire, 0 to 1.
         public double xAt(double t) {
             Place place = place(t);
             return place.curve.xAt(place.t);
@@ -280,7 +279,8 @@ public sealed interface Shape {
             return cubic(y1, y1, y2, y2, t);
         }
 
-        /// Between two of its points the curve stays in the box of these points.
+        /// Covers the curve with small boxes. Between two of its points, the curve stays in the box
+        /// around these points.
         private List<Box> areas(double spacing) {
             List<Box> areas = new ArrayList<>(PIECES);
             for (int i = 0; i < PIECES; i++) {
@@ -300,7 +300,8 @@ public sealed interface Shape {
     /// A request in flight, or a status light.
     record Dot(double x, double y, double radius, Paint paint, Paint halo, double haloRadius)
             implements Shape {
-        /// The other dot at a share of the way from here to it, 0 to 1.
+        /// Interpolates the position between this dot (`share` 0) and the other dot (`share` 1).
+        /// The result has the other dot's size and paints.
         public Dot towards(Dot other, double share) {
             return new Dot(
                     x + (other.x - x) * share,
@@ -352,7 +353,7 @@ public sealed interface Shape {
         }
     }
 
-    /// Signs that the fonts lack.
+    /// Symbols that the fonts lack.
     enum Glyph {
         CROSS,
         SQUARE,

@@ -4,17 +4,17 @@ import dev.vitrine.engine.event.TopicPartition;
 
 import org.jspecify.annotations.Nullable;
 
-/// Says which thing a shape is a part of. Shapes with the same id in two drawings are the same, so
-/// they move from one to the other.
+/// Identifies the object that a shape is a part of. Shapes with the same id in two drawings are
+/// animated from the old position to the new position.
 ///
-/// @param id such as `leader-orders-1`; empty for shapes that belong to no thing
-/// @param state where the thing is attached, or how it looks as a whole. Another state makes the
-///   stage move. It is empty for a thing that only moves along with others
+/// @param id such as `leader-orders-1`; empty for shapes that belong to no object
+/// @param state where the object is attached, or how it looks as a whole. A change of state starts
+///   an animation of the stage. Empty for an object that only moves along with others
 public record ShapeKey(String id, String state) {
 
     public static final ShapeKey NONE = of("");
 
-    /// For a thing that only moves along with others.
+    /// A key without a state, for an object that only moves along with others.
     public static ShapeKey of(String id) {
         return new ShapeKey(id, "");
     }
@@ -52,7 +52,8 @@ public record ShapeKey(String id, String state) {
         return of("group-" + name);
     }
 
-    /// A part of the same thing, which keeps its identity when other parts come and go.
+    /// The key of a named part of this object. The part keeps its identity when other parts appear
+    /// or disappear.
     public ShapeKey part(String name) {
         return of(id + " " + name);
     }

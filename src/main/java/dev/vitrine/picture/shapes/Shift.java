@@ -2,7 +2,7 @@ package dev.vitrine.picture.shapes;
 
 import java.util.List;
 
-/// Moves a shape, or a whole drawing to its place in a larger one.
+/// Translates a shape, or a whole drawing to its position in a larger drawing.
 public record Shift(double dx, double dy) {
     /// @param prefix keeps the ids of the elements unique
     public void copy(Drawing from, String prefix, DrawingBuilder to) {

@@ -13,10 +13,10 @@ final class ShortName {
     private static final String ELLIPSIS = "…";
     private static final String SEPARATORS = "-_. ";
 
-    /// A difference is seen if this many letters of it are shown.
+    /// The number of letters that must be shown for a difference to be noticeable.
     private static final int LETTERS_MIN = 4;
 
-    /// How many more parts of a name are kept for names that have the same end.
+    /// The maximum number of extra fragments that are kept to distinguish names with the same end.
     private static final int PARTS_MAX = 2;
 
     private final String name;
@@ -29,11 +29,11 @@ final class ShortName {
         this.fits = fits;
     }
 
-    /// @param cut the beginning of the name with an ellipsis; it is the result unless another name
-    ///   begins so
-    /// @param all the names of its kind, with or without this one
+    /// @param cut the name's prefix with an ellipsis; this is the result unless another name has a
+    ///   similar prefix
+    /// @param all the names of the same kind, with or without this name
     static String of(String name, String cut, List<String> all, Predicate<String> fits) {
-        // A name that only continues this one shows its own end.
+        // Ignore names that extend this name: their short forms show their own ends.
         List<String> others = all.stream().filter(each -> !each.startsWith(name)).toList();
         ShortName shortName = new ShortName(name, others, fits);
         int shared = others.stream().mapToInt(shortName::shared).max().orElse(0);
@@ -42,8 +42,13 @@ final class ShortName {
         return text.isEmpty() ? cut : text;
     }
 
-    /// The first of these that fits: the name from the word that differs on, its last words, a part
-    /// from that word on, and a part from the letter that differs on.
+    /// Shortens the name around `place`, the index of the first letter that differs. Returns the
+    /// first of these forms that fits, or an empty string:
+    ///
+    /// 1. the name from the differing word on
+    /// 2. the last words of the name
+    /// 3. a fragment that starts at the differing word
+    /// 4. a fragment that starts at the differing letter
     private String differingAt(int place) {
         int word = wordAt(place);
         for (int from = word; from < name.length(); from = nextWord(from)) {
@@ -66,7 +71,7 @@ final class ShortName {
         return "";
     }
 
-    /// Adds the places where names differ that would look the same.
+    /// Extends the set of kept letters by fragments that distinguish this name from its lookalikes.
     private BitSet withDifferences(BitSet some) {
         BitSet kept = some;
         for (int part = 0; part < PARTS_MAX; part++) {
@@ -81,7 +86,7 @@ final class ShortName {
         return kept;
     }
 
-    /// The other names that a text could stand for.
+    /// The other names that also match the kept letters.
     private List<String> lookalikes(BitSet kept) {
         List<String> parts = parts(kept);
         return others.stream().filter(other -> matches(other, parts)).toList();
@@ -102,7 +107,9 @@ final class ShortName {
         return other.endsWith(parts.getLast()) && other.length() - parts.getLast().length() >= at;
     }
 
-    /// @param withCount keeps more letters for a higher count, and fits for 0
+    /// The longest text that fits, found by binary search.
+    ///
+    /// @param withCount keeps more letters for a higher count; its result for 0 must fit
     private String longest(IntFunction<BitSet> withCount) {
         int low = 0;
         int high = name.length();
@@ -148,7 +155,7 @@ final class ShortName {
         return range;
     }
 
-    /// How many letters at the beginning another name shares with this one.
+    /// The length of the prefix that the other name shares with this name.
     private int shared(String other) {
         int most = Math.min(name.length(), other.length());
         int count = 0;
@@ -158,7 +165,8 @@ final class ShortName {
         return count;
     }
 
-    /// Where the word at a place begins; for a separator the next word.
+    /// The start index of the word that contains index `place`; for a separator, that of the next
+    /// word.
     private int wordAt(int place) {
         if (isSeparator(place)) {
             return Math.min(place + 1, name.length() - 1);

@@ -8,13 +8,15 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/// What an element of the stage stands for: a sign, a thing, or other words.
+/// Says whether an element of the stage is a sign, a subject itself or a plain label, and which
+/// subjects it belongs to.
 ///
-/// @param sign null for a thing itself, and for words that are no sign
-/// @param isThing whether it is the card, frame or row of a thing itself
-/// @param about all that it belongs to. A replica also stands for its broker, partition and topic
-/// @param offsets the records that it is at; null if it is at none
-/// @param colour a colour for text; a phrase that refers to the element gets it
+/// @param sign null for a subject itself, and for a label that is not a sign
+/// @param isThing whether the element is the card, frame or row of a subject
+/// @param about the subjects that the element belongs to. A replica also stands for its broker,
+///   partition and topic
+/// @param offsets the records that the element marks; null for none
+/// @param colour the text colour of a phrase that refers to the element
 public record SignMeaning(
         @Nullable Sign sign,
         boolean isThing,
@@ -34,7 +36,8 @@ public record SignMeaning(
         return new SignMeaning(null, true, about, null, colour);
     }
 
-    /// Words that no text can refer to, such as "empty". A description still says them.
+    /// The meaning of a label that no text can refer to, such as "empty". The stage's description
+    /// still includes the label.
     public static SignMeaning ofWords(Colour colour, Subject... about) {
         return ofWords(colour, List.of(about));
     }
@@ -47,7 +50,7 @@ public record SignMeaning(
         return sign == null && !isThing;
     }
 
-    /// The same sign at some records.
+    /// A copy that marks a range of offsets.
     ///
     /// @param to exclusive
     public SignMeaning at(long from, long to) {

@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/// The places of a drawing that words must keep away from: texts, cells, wires, and what was
-/// reserved. It reads them from the layers, so nothing that is drawn needs to report its place.
+/// A spatial index of the areas that labels must avoid: texts, cells, wires and reserved areas. The
+/// index reads the shapes from the layers, so drawing code need not register them.
 public final class TakenPlaces {
-    /// Between two signs of a line.
+    /// The minimum horizontal gap between two signs, in pixels.
     public static final double APART = 2;
 
     /// A higher or wider plate is a background: a card, a row or a frame.
@@ -20,21 +20,22 @@ public final class TakenPlaces {
 
     private static final double PLATE_WIDTH_MAX = 260;
 
-    /// Places are kept in bands of this height, so that a search reads only a few of them.
+    /// The index groups the boxes in horizontal bands of this height, so that a search reads only a
+    /// few boxes.
     private static final double BAND = 32;
 
-    /// @param order in which it is painted
-    /// @param shape null for a reserved place
+    /// @param order the position in the painting order
+    /// @param shape null for a reserved area
     private record Taken(long order, Box box, @Nullable Shape shape) {}
 
     private final List<DrawingBuilder> layers;
 
-    /// How many shapes of each layer are in the bands.
+    /// The number of shapes of each layer that are already indexed.
     private final int[] read;
 
     private final Map<Integer, List<Taken>> bands = new HashMap<>();
 
-    /// The places of the picture that rests below these layers; null for none.
+    /// The index of the static picture below these layers; null for none.
     private final @Nullable TakenPlaces resting;
 
     /// @param layers from bottom to top
@@ -48,17 +49,18 @@ public final class TakenPlaces {
         this.read = new int[layers.length];
     }
 
-    /// These places and those of a layer that moves above them, for one frame.
+    /// A new index for one frame, which adds an animated layer on top of this index.
     public TakenPlaces with(DrawingBuilder moving) {
         return new TakenPlaces(this, new DrawingBuilder[] {moving});
     }
 
-    /// The same places, for one sign. What is reserved there stays free here.
+    /// A temporary index on top of this one, for laying out one sign. Its reservations do not
+    /// affect this index.
     public TakenPlaces forOneSign() {
         return new TakenPlaces(this, new DrawingBuilder[0]);
     }
 
-    /// Keeps words away from a place where nothing is drawn.
+    /// Reserves an area in which nothing is drawn, so that labels avoid it.
     public void reserve(Box box) {
         add(new Taken(Long.MAX_VALUE, box, null));
     }
@@ -67,7 +69,7 @@ public final class TakenPlaces {
         return at(withSpacing(box), box, false).isEmpty();
     }
 
-    /// Reserves a place if it is free.
+    /// Reserves the box if it is free, and returns whether it was.
     public boolean take(Box box) {
         boolean isFree = isFree(box);
         if (isFree) {
@@ -76,7 +78,7 @@ public final class TakenPlaces {
         return isFree;
     }
 
-    /// Whether a line can pass without crossing a text.
+    /// Whether no label overlaps the box, so that a line can pass.
     public boolean hasNoText(Box box) {
         return textsIn(box).isEmpty();
     }
@@ -88,14 +90,14 @@ public final class TakenPlaces {
                 .toList();
     }
 
-    /// Whether some words are written there already.
+    /// Whether a label with exactly this text overlaps the box.
     public boolean hasText(Box box, String text) {
         return at(box, box, false).stream()
                 .anyMatch(each ->
                         each.shape instanceof Shape.Label label && label.text().equals(text));
     }
 
-    /// Whether a mark can lie on a wire there: it would cover nothing but lines.
+    /// Whether the box overlaps nothing but lines and wires, so that a mark can lie there.
     public boolean hasOnlyLines(Box box) {
         return at(withSpacing(box), box, false).stream()
                 .allMatch(each ->
@@ -104,12 +106,13 @@ public final class TakenPlaces {
                                 || each.shape instanceof Shape.Line);
     }
 
-    /// The taken parts of a line of words. A plate that holds the whole line is its background.
+    /// The occupied boxes that overlap a line of text. A plate that contains the whole line counts
+    /// as background.
     public List<Box> in(Box line) {
         return at(withSpacing(line), line, true).stream().map(Taken::box).toList();
     }
 
-    /// The square pixels that a sign would cover there.
+    /// The occupied area that the box would cover, in square pixels.
     public double coveredBy(Box box) {
         return at(box, box, false).stream()
                 .mapToDouble(each -> each.box.intersection(box).area())
@@ -120,7 +123,8 @@ public final class TakenPlaces {
         return new Box(box.x() - APART, box.y(), box.width() + 2 * APART, box.height());
     }
 
-    /// A background hides what is painted before it.
+    /// The occupied boxes that overlap `area`, without backgrounds. A filled background that
+    /// contains `inner` hides all shapes painted before it.
     private List<Taken> at(Box area, Box inner, boolean isLine) {
         readLayers();
         List<Taken> near = new ArrayList<>();
@@ -193,7 +197,7 @@ public final class TakenPlaces {
         return (int) Math.floor(y / BAND);
     }
 
-    /// The parts of a horizontal line that no text lies on, from left to right.
+    /// The segments of a horizontal line that no label covers, from left to right.
     public List<Box> freeParts(double left, double right, double y) {
         List<Box> gaps = new ArrayList<>(textsIn(Box.around(left, y, right, y, 0.75)));
         gaps.add(new Box(right, y, 0, 0));

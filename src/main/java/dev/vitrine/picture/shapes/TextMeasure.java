@@ -1,6 +1,6 @@
 package dev.vitrine.picture.shapes;
 
-/// How wide a line of text is.
+/// Measures the width of a line of text.
 @FunctionalInterface
 public interface TextMeasure {
     /// @return pixels, not rounded

@@ -1,6 +1,6 @@
 package dev.vitrine.picture.shapes;
 
-/// The sizes of type on the stage, in pixels at 100 %. None is below 11.
+/// The fonts and font sizes of the stage, in pixels at 100 %. No size is below 11.
 public enum TextStyle {
     DISPLAY(Face.SEMIBOLD, 18),
     HEADING(Face.SEMIBOLD, 16),
@@ -13,7 +13,7 @@ public enum TextStyle {
     CHIP(Face.MEDIUM, 11),
     /// A letter of JetBrains Mono is 0.6 times as wide as its size: here exactly eight pixels.
     MONO_LARGE(Face.MONO, 40.0 / 3),
-    /// Seven pixels wide.
+    /// Each letter is seven pixels wide.
     MONO(Face.MONO, 35.0 / 3);
 
     private static final double CAP_HEIGHT = 0.727;
@@ -38,7 +38,7 @@ public enum TextStyle {
         return face == Face.MONO;
     }
 
-    /// From the optical centre of a line, that of its capitals, down to its baseline.
+    /// The distance from the vertical centre of the capitals down to the baseline.
     public double baselineBelowCentre() {
         return size * CAP_HEIGHT / 2;
     }

@@ -8,14 +8,14 @@ public final class WheelSteps {
 
     private final double stepPixels;
 
-    /// The distance that has made no step yet. It is forgotten when the direction changes.
+    /// The scrolled distance that has not yet completed a step. A change of direction discards it.
     private double restPixels;
 
     public WheelSteps(double stepPixels) {
         this.stepPixels = stepPixels;
     }
 
-    /// @return the steps that this distance completes, with its sign
+    /// @return the number of steps that this distance completes; negative for a negative distance
     public int add(double pixels) {
         restPixels = pixels * restPixels < 0 ? pixels : restPixels + pixels;
         int steps = (int) (restPixels / stepPixels);

@@ -1,5 +1,5 @@
-/// What each picture consists of. A drawing depends only on its input, so any moment can be drawn
-/// again.
+/// The building blocks of all pictures. A drawing depends only on its input, so any moment can be
+/// drawn again.
 ///
 /// 1. [Drawing]: the [Shape]s to paint, and the [DrawnElement]s that describe them for the mouse,
 ///    for screen readers and for tests

@@ -24,8 +24,8 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 
-/// Draws the strip below two clusters: a table of what differs, and beside it a time line with the
-/// actions and the moment at which the clusters parted. The line shows only their order.
+/// Draws the strip below two clusters: a table of the counts that differ, and a time line. The time
+/// line shows the actions and the moment at which the clusters diverged, in order but not to scale.
 record DifferenceStrip(DrawingBuilder drawing, Box area, ShownNames names) {
     static final double HEIGHT = 92;
 
@@ -44,7 +44,7 @@ record DifferenceStrip(DrawingBuilder drawing, Box area, ShownNames names) {
                 : name + "=" + change.value();
     }
 
-    /// @param partedAtMs empty while the clusters have not parted
+    /// @param partedAtMs empty while the clusters have not diverged
     void draw(
             SideBySide sides,
             Differences differences,
@@ -106,7 +106,7 @@ record DifferenceStrip(DrawingBuilder drawing, Box area, ShownNames names) {
         }
     }
 
-    /// Only the value if the setting's name leaves no room for it.
+    /// The heading of a column: `name=value`, or only the value if either heading is too wide.
     private String column(SettingChange change, SideBySide sides) {
         double width = (area.width() / 2 - MARGIN) / 4 - DOT;
         boolean fits =
@@ -167,7 +167,8 @@ record DifferenceStrip(DrawingBuilder drawing, Box area, ShownNames names) {
         };
     }
 
-    /// A fault for several brokers is one action for each. It gets one mark.
+    /// The newest actions for the time line. A fault on several brokers is one action per broker,
+    /// but gets only one mark.
     private List<ActionLog.Done> newest(List<ActionLog.Done> actions) {
         List<ActionLog.Done> kept = new ArrayList<>();
         for (ActionLog.Done each : actions) {
@@ -196,7 +197,7 @@ record DifferenceStrip(DrawingBuilder drawing, Box area, ShownNames names) {
         double from = area.centreX() + 2 * MARGIN;
         double to = area.right() - MARGIN;
         double y = area.centreY();
-        // The texts are above and below the line in turn, so each has the room of two marks.
+        // The labels alternate above and below the line, so each may be as wide as two marks.
         double pitch = (to - from) / (ACTIONS_MAX + 2);
         drawing.add(new Shape.Line(from, y, to, y, 3, Paint.of(Colour.CARD_BORDER)));
         if (parted >= 0) {

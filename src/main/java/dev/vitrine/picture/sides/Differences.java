@@ -13,10 +13,9 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// What differs between two clusters at one moment, and what is the same. The most important rows
-/// come first.
+/// Compares the counts of two clusters at one moment. The most important rows come first.
 public record Differences(List<Row> different, List<Row> same) {
-    /// What is counted, the most important first.
+    /// The compared counts, the most important first.
     public enum Kind {
         LOST(false),
         FAILED(false),
@@ -28,7 +27,7 @@ public record Differences(List<Row> different, List<Row> same) {
         IN_SYNC(false),
         RUNNING(false);
 
-        /// Whether it grows all the time while a producer sends by itself.
+        /// Whether the count keeps growing while a producer sends continuously.
         private final boolean grows;
 
         Kind(boolean grows) {
@@ -44,10 +43,10 @@ public record Differences(List<Row> different, List<Row> same) {
     private static final Comparator<Key> ORDER =
             Comparator.comparing(Key::kind).thenComparing(Key::name);
 
-    /// Counts that are 0 on both sides are left out.
+    /// Omits counts that are 0 on both sides.
     ///
-    /// @param slack by how much a growing count may differ and still be the same, because one side
-    ///   reports it later; 0 unless a producer sends by itself
+    /// @param slack the tolerated difference of a growing count, which one side may report later; 0
+    ///   unless a producer sends continuously
     public static Differences of(Snapshot left, Snapshot right, long slack) {
         Map<Key, Long> onLeft = counts(left);
         Map<Key, Long> onRight = counts(right);

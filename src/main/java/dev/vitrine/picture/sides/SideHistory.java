@@ -12,20 +12,20 @@ import java.util.OptionalLong;
 import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
 
-/// What two running clusters have got, and when they parted. It also sees states that no picture
-/// shows. Thread-safe.
+/// Compares the snapshots of two running clusters, and remembers when they diverged. This includes
+/// snapshots that are never drawn. Thread-safe.
 public final class SideHistory {
     private final SideBySide sides;
     private final Supplier<List<ActionLog.Done>> actions;
 
-    /// What the producers send by themselves in a second.
+    /// The records per second that the producers send continuously.
     private final DoubleSupplier rate;
 
     private final Parting parting = new Parting();
     private Snapshot left = Snapshot.EMPTY;
     private Snapshot right = Snapshot.EMPTY;
 
-    /// The caller passes the states to [#observe].
+    /// The caller passes the snapshots to [#observe].
     ///
     /// @param actions the newest actions for the time line
     public SideHistory(
@@ -35,7 +35,8 @@ public final class SideHistory {
         this.rate = rate;
     }
 
-    /// Sees each state of a lesson. Call it before the lesson plays.
+    /// Creates a history that listens to every snapshot of both clusters. Must be called before the
+    /// lesson plays.
     public static SideHistory follow(Lesson lesson, RightSide side) {
         double rate = rateOf(lesson);
         SideHistory history = new SideHistory(side.sides(), side::actions, () -> rate);
@@ -43,7 +44,7 @@ public final class SideHistory {
         return history;
     }
 
-    /// What the producers of a lesson send by themselves in a second.
+    /// The sum of the records per second of all producers that the lesson starts.
     public static double rateOf(Lesson lesson) {
         return lesson.actions().stream()
                 .mapToDouble(each ->
@@ -70,7 +71,7 @@ public final class SideHistory {
         }
     }
 
-    /// Takes the next states of both clusters.
+    /// Compares the next snapshots of both clusters.
     public synchronized void observe(Snapshot onLeft, Snapshot onRight) {
         parting.observe(
                 !between(onLeft, onRight).different().isEmpty(),
@@ -90,9 +91,10 @@ public final class SideHistory {
         return actions.get().stream().filter(each -> each.atMs() < ms).toList();
     }
 
-    /// When the clusters parted; empty if they had not by a time.
+    /// When the clusters diverged; empty if they had not by `untilMs`.
     ///
-    /// @param differs whether the picture shows a difference. Otherwise only one that lasted counts
+    /// @param differs whether the picture shows a difference. If not, only a lasting difference
+    ///   counts
     synchronized OptionalLong partedAtMs(long untilMs, boolean differs) {
         OptionalLong at = parting.atMs();
         return at.isPresent() && at.getAsLong() <= untilMs && (differs || parting.hasLasted())

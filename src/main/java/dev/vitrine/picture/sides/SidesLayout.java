@@ -25,21 +25,21 @@ import dev.vitrine.picture.shapes.TextStyle;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Draws two stages side by side, or in a narrow window one below the other. Each is below its
-/// setting, and below both what differs. The input has the left cluster. The ids of the right
-/// stage's elements begin with `right-`.
+/// Draws two stages side by side, or stacked in a narrow window. Each stage has its setting as a
+/// heading, and a strip below both lists the differences. The input holds the snapshot of the left
+/// cluster. The ids of the right stage's elements begin with `right-`.
 public final class SidesLayout implements DrawingSource {
     /// The size at which both stages have room, in pixels at 100 %.
     public static final double WIDTH = 1_280;
 
     public static final double HEIGHT = 500;
 
-    /// The headings also use the free room at the top of a stage.
+    /// The height reserved for a heading, which also uses the free space at the top of its stage.
     private static final double HEADING = 20;
 
     private static final double MARGIN = 16;
 
-    /// The least height of a stage above another one. Below it the picture scrolls.
+    /// The minimum height of a stacked stage. If the window has less space, the picture scrolls.
     private static final double STACKED_MIN = 240;
 
     /// The height that the stages cannot use.
@@ -60,14 +60,15 @@ public final class SidesLayout implements DrawingSource {
     private long changedAtMs;
     private long waitsSinceMs;
 
-    /// The place of the second stage.
+    /// The bounds of the right stage, or of the lower stage when stacked.
     private Box second = new Box(0, 0, 0, 0);
 
     /// The height of the window's controls below the strip; 0 in a lesson.
     private double below;
 
-    /// @param left the right stage gets its options
-    /// @param contents the records of the right cluster, like `received`
+    /// @param left the left stage; the right stage copies its options
+    /// @param contents the record contents of the right cluster
+    /// @param received the received records of the right cluster
     public SidesLayout(
             StageLayout left,
             SideHistory history,
@@ -82,13 +83,14 @@ public final class SidesLayout implements DrawingSource {
 
     /// Lets the user explore both stages, in the window with all panels.
     ///
-    /// @param controlsHeight stays free below the strip
+    /// @param controlsHeight the height to keep free below the strip
     public void explore(double controlsHeight) {
         below = controlsHeight;
         right.setOnPress(element -> !isRecord(element) && left.pressed(element));
     }
 
-    /// The panel would show the record of the left cluster, which may be another one.
+    /// The right stage ignores clicks on records, because the panel would show the left cluster's
+    /// record, which may differ.
     private static boolean isRecord(DrawnElement element) {
         return element.role() == DrawnElement.Role.RECORD || element.value() instanceof RecordLink;
     }
@@ -111,12 +113,12 @@ public final class SidesLayout implements DrawingSource {
         return below > 0 && left.moved(gesture);
     }
 
-    /// Lets the right stage read its records from elsewhere.
+    /// Replaces the source of the right stage's record contents.
     public void setRightContents(RecordContents contents) {
         right.setContents(contents);
     }
 
-    /// The state of the right cluster for the next drawings.
+    /// Sets the right cluster's snapshot for the next drawings.
     public void showRight(Snapshot snapshot) {
         onRight = snapshot;
     }
@@ -158,7 +160,7 @@ public final class SidesLayout implements DrawingSource {
         return left.isMoving() || right.isMoving() || !shown.equals(newest);
     }
 
-    /// As [StageLayout#detail], for both stages.
+    /// The sum of [StageLayout#detail] for both stages; -1 if the width is too small for them.
     public int detail(Snapshot snapshot, double width, double height, TextMeasure measure) {
         right.followOptions(left);
         double half = Math.floor(width / 2);
@@ -266,7 +268,8 @@ public final class SidesLayout implements DrawingSource {
         return drawing.drawing(input.width(), end + below);
     }
 
-    /// Compares what the stages show, which may be behind the clusters.
+    /// Updates the table from the snapshots that the stages show, which may lag behind the
+    /// clusters.
     private void compare(DrawingInput input) {
         Differences now = history.between(left.drawnSnapshot(), right.drawnSnapshot());
         long frameMs = input.frameMs();

@@ -10,24 +10,24 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/// The line of a bracket along some records. It has gaps for its words and for other signs. It has
-/// no hook at an end where its records go on without cells.
+/// Draws a bracket along a range of records. The line has gaps for its label and for other signs.
+/// An end has no hook if the range continues beyond the drawn cells.
 ///
-/// @param words the place of its words, which is taken
+/// @param words the bounds of the label, which are already reserved
 record Bracket(DrawingBuilder drawing, TakenPlaces taken, Note note, Box words, Box cells) {
     private static final double HOOK = 5;
 
     private static final double PEN = 1.5;
     private static final double INSET = 2;
 
-    /// @return the box of the line and the words
+    /// @return the bounds of the line and the label
     Box draw() {
         double left = cells.x() + INSET;
         double right = cells.right() - INSET;
         boolean isBelow = words.y() > cells.y();
         Box line = new Box(left, words.y(), right - left, words.height());
         if (isBelow) {
-            // Below the cells, the bracket lies above its words.
+            // Below the cells, the bracket lies above its label.
             double top = words.y() + 1;
             List<Double> xs = List.of(left, left, right, right);
             List<Double> ys = List.of(top - HOOK, top, top, top - HOOK);

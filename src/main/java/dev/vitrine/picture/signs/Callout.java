@@ -11,20 +11,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// A pill that must be shown whatever is drawn already: a word that a lesson pins to a thing, or
-/// the mark of an answer. It stands above or below its thing where it covers no text and little
-/// else, with a line to it.
+/// Draws a pill that must appear even on a crowded stage: a lesson's pin, or the mark of an answer.
+/// The pill goes above or below its target, where it covers no text and few other shapes. A line
+/// connects it to the target.
 ///
-/// @param area the whole stage
+/// @param area the bounds of the whole stage
 public record Callout(DrawingBuilder drawing, TakenPlaces taken, Box area) {
     private static final double HEIGHT = DrawingBuilder.PILL_HEIGHT;
 
-    /// How far a pill may be from its thing.
+    /// The maximum distance of a pill from its target, in pixels.
     private static final double REACH = 72;
 
     private static final double STEP = 3;
 
-    /// From this width of a thing on, the pill may lie in it.
+    /// The minimum width of a target that may contain the pill.
     private static final double INSIDE_FROM = 130;
 
     /// How many covered square pixels are as bad as one pixel of distance.
@@ -35,11 +35,11 @@ public record Callout(DrawingBuilder drawing, TakenPlaces taken, Box area) {
 
     private static final double EDGE = 6;
 
-    /// From this distance on, a pill does not seem to belong to a thing.
+    /// The distance in pixels from which a pill no longer seems to belong to a target.
     private static final double APART = 30;
 
-    /// @param hasCells whether the pill must stay outside of the thing
-    /// @return the box of the pill
+    /// @param hasCells whether the target has cells, so that the pill must stay outside it
+    /// @return the bounds of the pill
     public Box draw(Box thing, boolean hasCells, String text, Colour colour) {
         return draw(
                 thing,
@@ -48,7 +48,8 @@ public record Callout(DrawingBuilder drawing, TakenPlaces taken, Box area) {
                 colour);
     }
 
-    /// Draws the pill above or below some records, or else after them.
+    /// Draws the pill close above or below a range of records, or else to their right if that space
+    /// is free.
     public Box drawAtRecords(Box thing, String text, Colour colour) {
         double width = drawing.pillWidth(text);
         Box place = place(thing, width, false);
@@ -72,7 +73,8 @@ public record Callout(DrawingBuilder drawing, TakenPlaces taken, Box area) {
 
     /// Draws the pill only if it covers no text.
     ///
-    /// @param isAllowed whether it may stand at a place
+    /// @param isAllowed tests candidate bounds of the pill
+    /// @return the bounds of the pill; empty if it was not drawn
     public Optional<Box> drawIfFree(
             Box thing, String text, Colour colour, Predicate<Box> isAllowed) {
         return Optional.of(place(thing, drawing.pillWidth(text), false, isAllowed))
@@ -90,7 +92,7 @@ public record Callout(DrawingBuilder drawing, TakenPlaces taken, Box area) {
                         thing.right() - Math.min(EDGE, thing.width() / 2));
         double top = Math.min(place.bottom(), thing.bottom());
         double bottom = Math.max(place.y(), thing.y());
-        // The line has gaps for the texts on its way.
+        // Leave a gap in the line wherever it would cross a label.
         double from = top;
         for (double y = top; y < bottom; y++) {
             boolean isText = !taken.hasNoText(new Box(x - 1, y, 2, 1));
@@ -150,7 +152,8 @@ public record Callout(DrawingBuilder drawing, TakenPlaces taken, Box area) {
         return pill.width() > card.width() && card.inset(1 - EDGE).overlaps(pill);
     }
 
-    /// Writes a hint into a free corner that is near none of the things, if there is one.
+    /// Draws a hint in a free corner of the stage, far from all given boxes. Draws nothing if there
+    /// is no such corner.
     public void drawAwayFrom(List<Box> things, String text, Colour colour) {
         double width = drawing.pillWidth(text);
         for (double y : new double[] {EDGE, area.bottom() - EDGE - HEIGHT}) {

@@ -4,12 +4,12 @@ import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.SignMeaning;
 
-/// The value of an invisible element: a text refers to this sign, and it is not drawn.
+/// The value of an invisible element, which reports that a text refers to a sign that is not drawn.
 public record Dropped(SignMeaning meaning, Cause cause) implements DrawnElement.Value {
 
     public enum Cause {
         NO_ROOM,
-        /// A pin has only its word, because its arrow has no room.
+        /// A pin shows only its label, because its arrow does not fit.
         NO_ARROW
     }
 

@@ -1,14 +1,14 @@
 package dev.vitrine.picture.signs;
 
-/// The heights of the lines that a frame gives to the marks of a log, from top to bottom. A line
-/// that is not there has the height 0.
+/// The heights of the lines that a layout reserves for the marks of a log, from top to bottom. An
+/// absent line has the height 0.
 ///
-/// @param above over the cells
-/// @param offsets below the cells, like all that follow
-/// @param line of each of the `count` lines for groups
-/// @param spare for what does not fit into the line of its group
+/// @param above the line above the cells
+/// @param offsets the first line below the cells
+/// @param line the height of each of the `count` lines for groups
+/// @param spare the line for marks that do not fit into the line of their group
 /// @param ofShareGroup how many of the lines a share group gets
-/// @param hangsFlags whether flags prefer the spare line to the one above
+/// @param hangsFlags whether flags prefer the spare line to the line above the cells
 /// @param hasBars whether each group has a bar that names its committed offset
 public record LogLines(
         double above,
@@ -23,13 +23,14 @@ public record LogLines(
         boolean hasBars) {
     public static final LogLines NONE = new LogLines(0, 0, 0, 0, 0, 0, 0, 1, false, false);
 
-    /// From the cells to the middle of the offsets, and the height of their line.
+    /// The distance from the cells to the centre of the offset labels. `OFFSETS` is the height of
+    /// their line.
     public static final double TO_OFFSETS = 13;
 
     public static final double OFFSETS = 19;
     public static final double TIMES = 18;
 
-    /// From the cells to the first line for groups.
+    /// The distance from the cells to the first line for groups.
     public double toGroups() {
         return offsets + epochs + times;
     }

@@ -19,12 +19,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The lines around a replica's log. It finds the places for the [Anchor] of a note.
+/// Turns the [Anchor] of a note into candidate positions in the lines around a replica's log.
 ///
-/// @param names beside the name of the replica, the best first
-/// @param lines above and below the cells, the best first
-/// @param groups the line of each group that has one
-/// @param ticks their places, which are known when the placer serves the notes
+/// @param names the lines beside the replica's name, the preferred line first
+/// @param lines the lines above and below the cells, the preferred line first
+/// @param groups the line of each group that has its own line
+/// @param ticks the areas reserved for read ticks; complete by the time the placer lays out the
+///   notes
 public record LogPlaces(
         LogDrawing log,
         List<Box> names,
@@ -61,7 +62,7 @@ public record LogPlaces(
         }
     }
 
-    /// A line between two records, with the words above or below it.
+    /// Draws a vertical line between two records, and requests the note's label above or below it.
     private void atGap(Placer placer, Note note, long offset) {
         LogTrack track = log.track();
         OffsetWindow window = track.window();
@@ -98,7 +99,8 @@ public record LogPlaces(
                             line,
                             track.on()));
         }
-        // Further away it would seem to mean another place.
+        // Further away, the label could seem to mean another offset. Only a referenced note takes
+        // that risk.
         if (note.isReferenced()) {
             places.addAll(in(lines, x));
         }
@@ -122,7 +124,7 @@ public record LogPlaces(
             }
             return;
         }
-        // The values of several records stand in one line.
+        // The value labels of several records share one line.
         boolean isValue = note.meaning().sign() == Sign.VALUE;
         List<Place> places = new ArrayList<>();
         if (note.look() == Note.Look.FRAME) {
@@ -136,8 +138,8 @@ public record LogPlaces(
                                     colour,
                                     FRAME,
                                     Shape.Dash.SOLID));
-            // A line of the ground keeps the frame apart from dark cells. It spares their edges,
-            // because a dashed edge has a meaning.
+            // A line in the background colour separates the frame from dark cells. It does not
+            // cover their edges, because a dashed edge has a meaning.
             track.drawing()
                     .add(
                             new Shape.Plate(
@@ -149,7 +151,8 @@ public record LogPlaces(
                 track.drawing().add(note.element(note.forms().getFirst(), cells));
                 return;
             }
-            // Words after the high watermark would seem to mean the records that come there.
+            // A label after the high watermark would seem to describe the records that arrive
+            // there.
             if (offsets.to() >= log.row().end()
                     && note.meaning().sign() != Sign.COMMITTED_RECORDS
                     && !isValue) {
@@ -157,12 +160,12 @@ public record LogPlaces(
             }
         }
         if (groups.isEmpty() && note.meaning().sign() == Sign.FAILURE) {
-            // The committed offset before the record needs the line at its left.
+            // The flag of the committed offset needs the part of the line left of the record.
             places.add(new Place(lines.getFirst(), cells.x() + GAP + 1, track.on()));
         }
         Box own = groups.get(group);
         if (own != null && note.meaning().sign() == Sign.MISSED) {
-            // The records after the deleted ones need the line for their ticks.
+            // The records after the deleted records need the line for their ticks.
             places.add(
                     Place.around(
                             cells.centreX(),
@@ -185,7 +188,8 @@ public record LogPlaces(
                                 cells));
     }
 
-    /// Framed records keep their ticks if the words have room in another line.
+    /// Moves the lines with ticks at these cells to the end, so that the label covers ticks only as
+    /// a last resort.
     private List<Place> ticksLast(List<Place> places, Box cells) {
         return places.stream()
                 .sorted(
@@ -215,7 +219,7 @@ public record LogPlaces(
         }
     }
 
-    /// Those of some columns that are visible.
+    /// The visible part of a range of columns; empty if no column is visible.
     private Optional<Range> shown(Range columns) {
         OffsetWindow window = log.track().window();
         long from = Math.max(columns.from(), window.from());

@@ -13,12 +13,12 @@ import dev.vitrine.picture.shapes.TextStyle;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Words about a thing on the stage.
+/// A label about a subject on the stage, not yet positioned.
 ///
-/// @param id of its element
-/// @param forms the longest first
-/// @param isReferenced whether a text of the lesson refers to it
-/// @param tip empty for none. With a tip, a click selects the first thing that it is about
+/// @param id of the note's element
+/// @param forms alternative texts, the longest first
+/// @param isReferenced whether a text of the lesson refers to the note
+/// @param tip empty for none. With a tip, a click selects the note's first subject
 public record Note(
         String id,
         List<String> forms,
@@ -34,7 +34,7 @@ public record Note(
         /// For names and roles.
         QUIET,
         STRONG,
-        /// A small filled pill that takes no more room in its line than [#STRONG].
+        /// A small filled pill that takes no more space in its line than [#STRONG].
         BADGE,
         PILL,
         /// For news.
@@ -43,7 +43,7 @@ public record Note(
         BAR,
         /// A filled pill, and a frame around its records.
         FRAME,
-        /// Words in a bracket along its records.
+        /// A label in a bracket along its records.
         BRACKET;
 
         boolean isBracket() {
@@ -82,7 +82,7 @@ public record Note(
         return new Note(id, forms, look, meaning, at, isReferencedNow, tip);
     }
 
-    /// The same at some records. Its id gets the first offset.
+    /// A copy anchored at a range of records, with the first offset appended to its id.
     ///
     /// @param to exclusive
     public Note over(long from, long to) {
@@ -90,7 +90,7 @@ public record Note(
                 .along(from, to);
     }
 
-    /// Like [#over], for a note that a log has only once.
+    /// Like [#over], but keeps the id. For a note that a log has only once.
     public Note along(long from, long to) {
         String group =
                 meaning.about().getFirst() instanceof Subject.OfGroup(String name) ? name : "";
@@ -99,7 +99,7 @@ public record Note(
         return new Note(id, forms, look, meaning.at(from, to), cells, isReferenced, tip);
     }
 
-    /// The same where only some of its records have a cell.
+    /// A copy that knows which of its records are drawn as cells.
     Note within(Range shown) {
         return at instanceof Anchor.Cells(Range offsets, String group, Range _)
                 ? new Note(
@@ -113,12 +113,12 @@ public record Note(
                 : this;
     }
 
-    /// The same after the last record of its log.
+    /// A copy anchored after the last record of its log.
     public Note after(Range offsets) {
         return at(new Anchor.End(offsets), offsets);
     }
 
-    /// The same at the gap before a record.
+    /// A copy anchored at the gap before a record.
     public Note before(long offset) {
         return new Note(id, forms, look, meaning, new Anchor.Gap(offset), isReferenced, tip);
     }
@@ -138,13 +138,14 @@ public record Note(
                 tip);
     }
 
-    /// Only the words, without a pill or a bracket.
+    /// A copy that is drawn as plain text, without a pill or a bracket.
     public Note plain() {
         return new Note(
                 id, forms, look == Look.QUIET ? look : Look.STRONG, meaning, at, isReferenced, tip);
     }
 
-    /// A partition has one badge for its leader, whichever broker that is.
+    /// The key for animation. A partition's leader badge has the same id on every broker, so it
+    /// moves to the new leader.
     ShapeKey key() {
         return meaning.sign() == Sign.LEADER
                         && meaning.about().getFirst()

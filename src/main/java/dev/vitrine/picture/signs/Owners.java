@@ -14,14 +14,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The places of the things that signs belong to. A sign stands nearer to its thing than to any
-/// other of that kind, and is hidden with its thing. The [Placer] keeps to that, and the check of a
-/// picture tests it.
+/// Knows the bounds of the subjects that own signs. A sign must be nearer to its owner than to any
+/// other subject of that kind, and must be hidden with its owner. The [Placer] follows this rule,
+/// and the layout check verifies it.
 public final class Owners {
-    /// Places are rounded.
+    /// In pixels, because positions are rounded.
     private static final double TOLERANCE = 1.5;
 
-    /// The boxes of brokers, clients, groups and partitions. A partition has its whole row.
+    /// The bounds of brokers, clients, groups and partitions. A partition's bounds span its whole
+    /// row.
     private final Map<Subject, List<Box>> things = new LinkedHashMap<>();
 
     /// Whether partitions are rows that reach into the frames of the groups.
@@ -65,7 +66,7 @@ public final class Owners {
         return new Subject.OfPartition(replica.topic(), replica.partition());
     }
 
-    /// The things for which an element is the card or the frame.
+    /// The subjects whose card or frame the element is.
     private static Stream<Subject> ownersOf(DrawnElement card) {
         Stream<Subject> about =
                 card.value() instanceof SignMeaning meaning && meaning.isThing()
@@ -83,8 +84,8 @@ public final class Owners {
         };
     }
 
-    /// The things at one of which a sign must stand. A sign at records, and one of a group in a
-    /// row, belongs to that row.
+    /// The possible owners of a sign; it must be near one of them. A sign at records, and a group's
+    /// sign in a row, belong to that row's partition.
     private List<Subject> ownersOf(SignMeaning sign) {
         List<Subject> all =
                 sign.about().stream()
@@ -104,7 +105,8 @@ public final class Owners {
                 : all.stream().filter(each -> each.getClass() == first.getClass()).toList();
     }
 
-    /// Another thing to which a sign at a place would seem to belong.
+    /// The subject that a sign with these bounds would wrongly seem to belong to; empty if its
+    /// owner is nearest.
     public Optional<Subject> mistakenFor(SignMeaning sign, Box place) {
         List<Subject> own = ownersOf(sign).stream().filter(things::containsKey).toList();
         if (own.isEmpty()) {

@@ -17,42 +17,43 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// A dashed arrow from one thing to another, with words on it. It takes a short curve that has room
-/// for the words, and that avoids wires, texts and cells. It passes behind those it must cross.
+/// Draws a dashed, labelled arrow between two targets on the stage. It searches for a short curve
+/// that has space for the label and avoids wires, texts and cells. The arrow passes behind texts
+/// and cells that it must cross.
 public final class PinArrow {
     private static final double PEN = 2.5;
     private static final double HEAD = 9;
 
-    /// From a thing to the arrow.
+    /// The gap between a target and the arrow, in pixels.
     private static final double SPACING = 8;
 
-    /// Between two points of a curve that are checked and drawn.
+    /// The distance between the sampled points of a curve, in pixels.
     private static final double STEP = 5;
 
     private static final double LENGTH_MIN = 40;
 
-    /// The words leave this much of each end of the arrow free.
+    /// The minimum distance of the label from each end of the arrow.
     private static final double END_FREE = 20;
 
-    /// How far a curve keeps the direction in which it leaves a thing.
+    /// The distances of the control points from the ends of a curve.
     private static final List<Double> BULGES = List.of(20.0, 45.0, 80.0, 130.0);
 
-    /// Where an arrow may touch a side, as shares of its length.
+    /// Where an arrow may touch a side of its target, as shares of the side's length.
     private static final List<Double> ALONG_SIDE = List.of(0.5, 0.15, 0.85);
 
-    /// Where the words may stand, as shares of the curve, the best first.
+    /// The candidate positions of the label, as shares of the curve, the preferred first.
     private static final List<Double> ALONG_CURVE = List.of(0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8);
 
-    /// How many pixels of a longer way are as bad as words on a card that they are not about.
+    /// The penalty for a label on an unrelated card, in pixels of curve length.
     private static final double OTHER_CARD_COST = 250;
 
-    /// What lies at a point of a curve.
+    /// The kind of obstacle at a point of a curve.
     private enum Ground {
         FREE(0),
         WIRE(30),
         TAKEN(150);
 
-        /// How many pixels of a longer way are as bad as one such point.
+        /// The penalty for each such point, in pixels of curve length.
         private final double cost;
 
         Ground(double cost) {
@@ -60,7 +61,9 @@ public final class PinArrow {
         }
     }
 
-    /// @param dx with `dy`, the direction away from the thing
+    /// A point at which the arrow may begin or end.
+    ///
+    /// @param dx with `dy`, the direction away from the target
     private record Port(double x, double y, int dx, int dy) {}
 
     private record Curve(Port from, Port to, double bulge) {
@@ -78,7 +81,7 @@ public final class PinArrow {
                     + t * t * t * end;
         }
 
-        /// An upper bound: that of the lines through its control points.
+        /// An upper bound: the length of the polyline through the control points.
         double length() {
             return 2 * bulge
                     + Math.hypot(
@@ -86,7 +89,7 @@ public final class PinArrow {
                             to.y + to.dy * bulge - from.y - from.dy * bulge);
         }
 
-        /// Without a loop or a sharp turn.
+        /// Whether the curve is long enough, and has no loop or sharp turn.
         boolean isSmooth() {
             double x = to.x - from.x;
             double y = to.y - from.y;
@@ -110,11 +113,10 @@ public final class PinArrow {
     private final Box to;
     private final List<Box> others;
 
-    /// Many curves pass the same points.
+    /// A cache, because many curves pass the same points.
     private final Map<Point, Ground> grounds = new HashMap<>();
 
-    /// @param others the cards that the words should avoid, because they would seem to be about
-    ///   them
+    /// @param others the cards that the label should avoid, because it would seem to describe them
     public PinArrow(Callout callout, Box from, Box to, List<Box> others) {
         this.others = others;
         this.drawing = callout.drawing();
@@ -124,7 +126,7 @@ public final class PinArrow {
         this.to = to;
     }
 
-    /// @return the box of the words; empty if no curve has room, and nothing is drawn
+    /// @return the bounds of the label; empty if no curve fits, and nothing is drawn
     public Optional<Box> draw(String text, Colour colour) {
         double least = Double.MAX_VALUE;
         Curve best = null;
@@ -151,7 +153,7 @@ public final class PinArrow {
         return Optional.of(drawing.pill(words.centreX(), words.centreY(), text, colour, true));
     }
 
-    /// The shortest first.
+    /// All smooth candidate curves, the shortest first.
     private List<Curve> curves() {
         List<Curve> all = new ArrayList<>();
         // The head cannot pass behind a text.
@@ -189,7 +191,8 @@ public final class PinArrow {
         return all;
     }
 
-    /// Infinite if it leaves the stage, runs through one of the two things, or reaches the limit.
+    /// The curve's length plus penalties for obstacles. Infinite if the curve leaves the stage or
+    /// crosses one of the two targets, or if the cost reaches the limit.
     private double cost(Curve curve, double limit) {
         double cost = curve.length();
         int steps = curve.steps();
@@ -217,7 +220,7 @@ public final class PinArrow {
                 });
     }
 
-    /// On the curve, or else beside it; null if there is no room.
+    /// Free bounds for the label on the curve, or else beside it; null if there are none.
     private @Nullable Box place(Curve curve, double width) {
         double height = DrawingBuilder.PILL_HEIGHT;
         Box onOther = null;
@@ -257,7 +260,7 @@ public final class PinArrow {
         return others.stream().anyMatch(words::overlaps);
     }
 
-    /// The line has gaps for the words, and for what it passes behind.
+    /// Paints the arrow, with gaps for its label and for the shapes that it passes behind.
     private void paint(Curve curve, Box words, Paint paint) {
         List<List<Point>> parts = new ArrayList<>(List.of(new ArrayList<>()));
         int steps = curve.steps();

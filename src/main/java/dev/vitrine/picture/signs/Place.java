@@ -3,14 +3,13 @@ package dev.vitrine.picture.signs;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Paint;
 
-/// Where a note may stand: in a line, as near as possible to a point.
+/// A candidate position for a note: within a line, as near as possible to `x`.
 ///
-/// @param align the share of the note's width that lies before `x`
-/// @param staysAtPoint whether the note must reach `x`, because it would mean something else
-///   further away
+/// @param align the share of the note's width that lies left of `x`
+/// @param staysAtPoint whether the note must span `x`, because it would mislead further away
 /// @param on the background
 public record Place(Box line, double x, double align, boolean staysAtPoint, Paint on) {
-    /// @param x the wanted left edge
+    /// @param x the preferred left edge
     public Place(Box line, double x, Paint on) {
         this(line, x, 0, false, on);
     }

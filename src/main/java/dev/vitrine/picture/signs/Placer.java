@@ -24,15 +24,15 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Gives each sign of the stage a free place at its thing; see [Owners].
+/// Lays out the signs of the stage: each gets a free position near its subject; see [Owners].
 ///
-/// It serves first those that a text refers to, and then the others in their order. A note gets its
-/// longest form that fits anywhere.
+/// Signs that a text refers to go first, and then the others in the order in which they were added.
+/// A note gets its longest form that fits at any of its candidate positions.
 public final class Placer {
-    /// Between a note and its neighbours in a line.
+    /// The gap between a note and its neighbours in a line, in pixels.
     private static final double GAP = 6;
 
-    /// Only the shortest form of a note may reach further beyond its line.
+    /// The maximum width of a note that extends beyond its line. The shortest form is exempt.
     private static final double BEYOND_WIDTH_MAX = 130;
 
     private static final double IN_LINE_MIN = 20;
@@ -40,15 +40,18 @@ public final class Placer {
     /// The height of a pill that has a text just above or below it.
     private static final double LOW_PILL = 15;
 
-    /// How far a badge reaches into the margin at its left.
+    /// How far a badge extends into the margin at its left.
     private static final double BADGE_REACH = 4;
 
     private record Request(boolean isReferenced, Runnable draw) {}
 
-    /// @param cells the records that it is about; null for none
+    /// A referenced note that did not fit into its lines, and waits for a fallback position.
+    ///
+    /// @param cells the bounds of the note's records; null for none
     private record Left(Note note, List<Place> places, @Nullable Box cells) {
 
-        /// The place between two records that the note is about, if it is in view.
+        /// The position between two records that the note marks; empty if it has none or that is
+        /// out of view.
         Optional<Box> gap() {
             return places.stream()
                     .filter(place -> place.staysAtPoint() && note.at() instanceof Anchor.Gap)
@@ -56,7 +59,7 @@ public final class Placer {
                     .map(place -> new Box(place.x(), place.line().y(), 0, place.line().height()));
         }
 
-        /// How far the note may reach beyond its line. In the next column, it would seem to be
+        /// How far the note may extend beyond its line. In the next column, it would seem to be
         /// about another broker.
         double reach(double width) {
             if (note.at() instanceof Anchor.Gap) {
@@ -79,21 +82,21 @@ public final class Placer {
     private final List<Runnable> last = new ArrayList<>();
     private final List<Left> left = new ArrayList<>();
 
-    /// The forms of the notes that have a place.
+    /// The forms of the notes that are already drawn.
     private final Set<List<String>> written = new HashSet<>();
 
-    /// The whole stage; null until the signs are served.
+    /// The bounds of the whole stage; null until the layout starts.
     private @Nullable Box stage;
 
-    /// Null until a note needs them.
+    /// Created lazily, when the first note needs it.
     private @Nullable Owners owners;
 
-    /// @param drawing gets the notes
+    /// @param drawing the builder to which the notes are added
     public Placer(DrawingBuilder drawing, TakenPlaces taken) {
         this(drawing, taken, _ -> true);
     }
 
-    /// @param isShown the other notes are left out
+    /// @param isShown selects the notes to draw
     public Placer(DrawingBuilder drawing, TakenPlaces taken, Predicate<Note> isShown) {
         this.isShown = isShown;
         this.drawing = drawing;
@@ -104,8 +107,9 @@ public final class Placer {
         return taken;
     }
 
-    /// For a sign with shapes of its own, such as a flag. When it is served, it asks [#find] or
-    /// [#taken] for its place. What it adds then is served at once.
+    /// Queues a callback that draws a sign with its own shapes, such as a flag. The callback uses
+    /// [#find] or [#taken] to find a free position. Once the layout has started, the callback runs
+    /// immediately.
     public void add(boolean isReferenced, Runnable draw) {
         if (stage == null) {
             requests.add(new Request(isReferenced, withKey(drawing.key(), draw)));
@@ -114,12 +118,13 @@ public final class Placer {
         }
     }
 
-    /// For lines that give way to all words.
+    /// Queues a callback that runs after all signs are drawn, for lines that must avoid every
+    /// label.
     public void addLast(Runnable draw) {
         last.add(withKey(drawing.key(), draw));
     }
 
-    /// A sign is drawn later, with the key of the thing that has asked for it.
+    /// Wraps a deferred callback, so that its shapes get the given key.
     private Runnable withKey(ShapeKey key, Runnable draw) {
         return () -> {
             try (var _ = drawing.as(key)) {
@@ -128,22 +133,22 @@ public final class Placer {
         };
     }
 
-    /// @param places the best first
+    /// @param places the candidate positions, the preferred first
     public void add(Note note, List<Place> places) {
         add(note, places, null);
     }
 
-    /// @param cells the records that it is about; null for none
+    /// @param cells the bounds of the note's records; null for none
     void add(Note note, List<Place> places, @Nullable Box cells) {
         if (isShown.test(note)) {
             add(note.isReferenced(), withKey(note.key(), () -> draw(note, places, cells)));
         }
     }
 
-    /// Draws the signs that were added. A note that a text refers to and that has no room in its
-    /// lines reaches beyond one, becomes a [Callout] nearby, or else is [Dropped].
+    /// Draws the queued signs. A referenced note that does not fit into its lines extends beyond a
+    /// line, becomes a [Callout] nearby, or else is [Dropped].
     ///
-    /// @param area the whole stage
+    /// @param area the bounds of the whole stage
     public void draw(Box area) {
         stage = area;
         requests.sort(Comparator.comparing(request -> !request.isReferenced));
@@ -168,7 +173,10 @@ public final class Placer {
         last.forEach(Runnable::run);
     }
 
-    /// Above or below its line, a note would seem to belong to another row.
+    /// Tries to draw the note in its line, extended sideways. Above or below its line, a note would
+    /// seem to belong to another row.
+    ///
+    /// @return whether the note was drawn
     private boolean drawBeyondLine(Left each) {
         Note note = each.note;
         for (String text : note.forms()) {
@@ -213,8 +221,9 @@ public final class Placer {
         return false;
     }
 
-    /// If no place at its thing is free, the line says whose a note is. But a note about a whole
-    /// row would seem to be about the row in which it stands.
+    /// Draws the note as a callout, or else marks it as dropped. If no position near its subject is
+    /// free, the callout may stand elsewhere, because its line shows the owner. A note about a
+    /// whole row may not: it would seem to describe the row in which it stands.
     private void callOut(Left each, Box area) {
         Note note = each.note;
         boolean isAboutRow =
@@ -231,7 +240,7 @@ public final class Placer {
         }
     }
 
-    /// @return whether the note got a place
+    /// @return whether the note was drawn
     private boolean callOut(Left each, Box area, Predicate<Box> isAllowed) {
         Note note = each.note;
         for (String text : note.forms()) {
@@ -271,7 +280,7 @@ public final class Placer {
                 continue;
             }
             double full = cells != null && isStretched ? Math.max(width, cells.width()) : width;
-            // In a full line a bracket needs room only for its words.
+            // In a crowded line, a bracket needs space only for its label.
             if (write(note, text, full, places, cells)
                     || (cells != null
                             && look.isBracket()
@@ -280,7 +289,8 @@ public final class Placer {
             }
         }
         if (cells != null && (look == Look.FRAME || !(note.at() instanceof Anchor.Cells))) {
-            // The look of the records says it.
+            // The look of the records already shows the meaning, so add the element without a
+            // label.
             drawing.add(note.element(note.forms().getLast(), cells));
         } else if (note.isReferenced()) {
             left.add(new Left(note, places, cells));
@@ -294,7 +304,7 @@ public final class Placer {
         return owners.fits(note.meaning(), place);
     }
 
-    /// Whether words suit a bar or a bracket along some cells.
+    /// Whether a label of this width suits a bar or a bracket along the cells.
     static boolean fits(Look look, double width, Box cells) {
         return Math.ceil(width) <= cells.width() + (look == Look.BAR ? 3 : -2) * GAP;
     }
@@ -315,7 +325,9 @@ public final class Placer {
                 .toList();
     }
 
-    /// @return whether one of the places had room
+    /// Draws the text at the first candidate position that is free.
+    ///
+    /// @return whether the text was drawn
     private boolean write(
             Note note, String text, double width, List<Place> places, @Nullable Box cells) {
         Look look = note.look();
@@ -327,7 +339,8 @@ public final class Placer {
             if (free.isPresent()) {
                 Box box = paint(note, text, free.get(), place.on(), cells);
                 written.add(note.forms());
-                // Frames around the lags of low rows would overlap.
+                // The frame around a lag's element must not include the cells: in low rows, such
+                // frames would overlap.
                 boolean withCells =
                         look != Look.BAR
                                 && note.meaning().sign() != Sign.LAG
@@ -340,7 +353,8 @@ public final class Placer {
         return false;
     }
 
-    /// The free box in a line that is nearest to the wanted one. A low line makes it lower.
+    /// The free box in the line that is nearest to the preferred position. Its height is limited to
+    /// the line's height.
     public Optional<Box> find(Place place, double width, double height) {
         Box line = place.line();
         if (width > line.width() || line.height() < TextStyle.STRONG.height()) {
@@ -376,14 +390,14 @@ public final class Placer {
                 .findFirst();
     }
 
-    /// @return all that it has drawn
+    /// @return the bounds of the label, including its bracket
     private Box paint(Note note, String text, Box box, Paint on, @Nullable Box cells) {
         Look look = note.look();
         Paint colour = Paint.of(note.meaning().colour());
         if (look.isPill()) {
             Paint card = Paint.of(Colour.CARD);
             Paint fill = look == Look.PILL ? card : colour;
-            // Pills in neighbouring lines would touch.
+            // Flatten the pill next to a text, or pills in neighbouring lines would touch.
             Box plate =
                     taken.hasNoText(box.inset(-TakenPlaces.APART - 1))
                             ? box

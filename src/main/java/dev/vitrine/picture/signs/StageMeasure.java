@@ -28,16 +28,17 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Measures how calm a picture of the stage is. Each fault is a clause for the author of a lesson.
+/// Checks a drawing of the stage for clutter, misplaced labels and layout jumps. Each fault is a
+/// message for the author of a lesson.
 public final class StageMeasure {
 
-    /// Two labels that are nearer read as one.
+    /// The minimum gap between two labels, in pixels. Nearer labels read as one.
     private static final double APART = 2;
 
     /// A line may graze the box of a text by this much, since letters do not fill it.
     private static final double GRAZE = 2.5;
 
-    /// A smaller change of place is not seen.
+    /// The smallest movement that a viewer notices, in pixels.
     public static final double STEP_MIN = 3;
 
     private static final int WIRE_POINTS = 60;
@@ -50,7 +51,7 @@ public final class StageMeasure {
     private final Drawing drawing;
     private final List<Shape> shapes;
 
-    /// The texts without those on records, and without bare numbers such as offsets.
+    /// The labels, except those on records and bare numbers such as offsets.
     private final List<Shape.Label> labels;
 
     public StageMeasure(Drawing drawing) {
@@ -80,8 +81,8 @@ public final class StageMeasure {
         return labels.size();
     }
 
-    /// The faults for the author of a lesson: without places in pixels, and each with what to
-    /// change.
+    /// The faults for the author of a lesson: without pixel coordinates, and each with advice on
+    /// how to fix it.
     public List<String> warnings() {
         return faults().stream()
                 .map(each -> PLACE.matcher(each).replaceAll(""))
@@ -96,7 +97,8 @@ public final class StageMeasure {
                 .toList();
     }
 
-    /// What overlaps, touches, is crossed by a wire, is cut off, or stands at the wrong thing.
+    /// One message for each label or element that overlaps, touches, is crossed by a wire, is cut
+    /// off, is repeated, or stands at the wrong subject.
     public List<String> faults() {
         List<String> faults = new ArrayList<>();
         for (LayoutFaults.Fault fault :
@@ -159,7 +161,7 @@ public final class StageMeasure {
         return faults;
     }
 
-    /// Whether an arrow or the line of a callout joins a sign to its thing.
+    /// Whether an arrow or the line of a callout joins a sign to its subject.
     private boolean hasLine(DrawnElement sign, SignMeaning meaning) {
         Box pill = sign.bounds();
         return (meaning.sign() == Sign.PIN && meaning.about().size() > 1)
@@ -185,7 +187,7 @@ public final class StageMeasure {
                         .anyMatch(each -> !(each instanceof Shape.Plate) && crosses(each, near));
     }
 
-    /// A pill is a small plate with one label.
+    /// Reports pills that overlap. A pill is a small plate with one label.
     private List<String> overlappingPills() {
         List<Shape.Label> texts = new ArrayList<>();
         List<Box> plates = new ArrayList<>();
@@ -212,7 +214,8 @@ public final class StageMeasure {
         return faults;
     }
 
-    /// A fault of one broker or one client is one mark.
+    /// Reports a barrier or error answer that is repeated too often at one broker or client. One
+    /// fault should have one mark.
     private List<String> repeated() {
         Map<List<Object>, Integer> counts = new LinkedHashMap<>();
         signs().forEach(sign -> {
@@ -247,7 +250,8 @@ public final class StageMeasure {
                 && Math.abs(left.box().centreY() - right.box().centreY()) < left.box().height() / 2;
     }
 
-    /// The last line or edge in the letters of a text. A plate hides what was painted before it.
+    /// The topmost line or frame edge that crosses the label; null for none. A filled plate hides
+    /// the shapes painted before it.
     private @Nullable Shape across(Shape.Label label) {
         Box letters = label.box().inset(GRAZE);
         Shape across = null;
@@ -290,8 +294,9 @@ public final class StageMeasure {
         };
     }
 
-    /// A broker or a log that has another place than before, or cells that have another size,
-    /// although no broker has come or gone. Two pictures without a common log are not compared.
+    /// A message if a broker or a log has moved since the earlier picture, or the cells have
+    /// changed their width. Empty if a broker was added or removed, or if the pictures have no log
+    /// in common.
     public Optional<String> jumpSince(StageMeasure before) {
         Set<String> logs = places(Role.REPLICA).keySet();
         Set<String> logsBefore = before.places(Role.REPLICA).keySet();

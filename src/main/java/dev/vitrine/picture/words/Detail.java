@@ -2,10 +2,9 @@ package dev.vitrine.picture.words;
 
 import dev.vitrine.model.projection.snapshot.Snapshot.Severity;
 
-/// A name with a value.
+/// A row of details, such as in the inspector: a name with a value.
 ///
-/// @param value the main value
-/// @param more text beside it; may be empty
+/// @param more text beside the value; may be empty
 /// @param severity of `more`
 public record Detail(String name, String value, String more, Severity severity) {
     public static Detail of(String name, String value) {

@@ -9,12 +9,12 @@ import dev.vitrine.model.projection.snapshot.Snapshot.Severity;
 import java.util.ArrayList;
 import java.util.List;
 
-/// How the window shows a fault of a node's disk or clock.
+/// The texts for a fault of a node's disk or clock.
 ///
-/// @param id the prefix of its badge's id
-/// @param badge on the stage: `SLOW DISK 50 ms`
-/// @param shortBadge where that does not fit: `SLOW DISK`
-/// @param detail its row in the inspector
+/// @param id the prefix of the badge's id
+/// @param badge the text on the stage: `SLOW DISK 50 ms`
+/// @param shortBadge used where `badge` does not fit: `SLOW DISK`
+/// @param detail the row in the inspector
 public record FaultLabel(String id, String badge, String shortBadge, Detail detail) {
     public static List<FaultLabel> allOf(NodeFaults faults) {
         List<FaultLabel> labels = new ArrayList<>();

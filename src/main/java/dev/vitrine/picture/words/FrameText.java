@@ -53,7 +53,7 @@ public final class FrameText {
                         waits, NumberFormats.duration(Math.max(0, frame.untilMs() - nowMs)));
     }
 
-    /// Its state without times: `answer #18 is held at broker 2`.
+    /// The frame's state without times: `answer #18 is held at broker 2`.
     public static String stateAt(Held frame) {
         return say(
                 frame.isAnswer()
@@ -112,7 +112,7 @@ public final class FrameText {
         return reason.isEmpty() ? "" : "\n" + reason;
     }
 
-    /// The frame that must be delivered first, in a sentence; empty when there is none.
+    /// A sentence that names the frame that must be delivered first; empty if there is none.
     public static String waitsBehind(Held frame, FrameTraffic traffic) {
         Held first = traffic.first(frame);
         return first == null
@@ -130,7 +130,7 @@ public final class FrameText {
         return end(frame.to(), frame);
     }
 
-    /// Who sent a request: a client by its name, or else a node.
+    /// The display name of a request's sender: the client's name, or else the broker.
     public static String sender(String client, int node) {
         return node == Event.OUTSIDE ? client : say("broker %s", node);
     }

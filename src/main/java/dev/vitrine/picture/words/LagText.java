@@ -7,8 +7,8 @@ import dev.vitrine.picture.shapes.NumberFormats;
 
 import java.util.List;
 
-/// A group's lag as text. It is unknown without a commit, because then `auto.offset.reset` of the
-/// client decides where the group starts.
+/// Formats a group's lag. The lag is unknown without a commit, because then the client's
+/// `auto.offset.reset` decides where the group starts.
 public final class LagText {
     private static final String UNKNOWN = "–";
 
@@ -20,7 +20,7 @@ public final class LagText {
         return number(total) + (total == Lag.UNKNOWN || uncommitted(lags) == 0 ? "" : "+");
     }
 
-    /// What is missing in the total: `no offset committed yet`; empty for nothing.
+    /// Why the total is incomplete, such as `no offset committed yet`; empty if it is complete.
     public static String missing(List<Lag> lags) {
         long uncommitted = uncommitted(lags);
         if (Lag.total(lags) == Lag.UNKNOWN) {

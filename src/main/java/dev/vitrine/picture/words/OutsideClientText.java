@@ -11,11 +11,12 @@ import dev.vitrine.model.projection.snapshot.TransactionView;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What the brokers have seen of an outside client, in words for its card, its tip and the
-/// inspector.
+/// Texts for the card, tooltip and inspector of an external client, based on the requests that the
+/// brokers have seen.
 public record OutsideClientText(ClientView client, OutsideClient seen) {
-    /// Its library with the version, the longest text first; none if it has not named one. The
-    /// short texts have the name of the package that a student installs.
+    /// Alternative texts for the client's library and version, the longest first; empty if the
+    /// client has not reported them. The short text uses the name of the package that a student
+    /// installs.
     public List<String> library() {
         if (client.software().isEmpty()) {
             return List.of();
@@ -36,7 +37,8 @@ public record OutsideClientText(ClientView client, OutsideClient seen) {
         return !seen.reads().isEmpty();
     }
 
-    /// With acks=0 no broker says what it stored.
+    /// The count of written records. With acks=0 the text says "sent", because no broker confirms
+    /// them.
     public String written() {
         return say(seen.acks().equals("0") ? "sent %s" : "wrote %s", grouped(seen.written()));
     }
@@ -45,7 +47,7 @@ public record OutsideClientText(ClientView client, OutsideClient seen) {
         return say("has fetched %s", grouped(seen.read()));
     }
 
-    /// The state of its newest transaction.
+    /// The state of the client's newest transaction.
     public String transaction(Snapshot snapshot) {
         if (seen.transactionalId().isEmpty()) {
             return say("no transaction");
@@ -66,7 +68,7 @@ public record OutsideClientText(ClientView client, OutsideClient seen) {
         };
     }
 
-    /// All that is known, with nothing shortened.
+    /// All known details of the client, unabbreviated.
     public List<Detail> details() {
         List<Detail> details = new ArrayList<>();
         if (!seen.clientId().equals(client.name())) {

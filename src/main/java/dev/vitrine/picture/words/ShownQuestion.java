@@ -24,10 +24,10 @@ import java.util.stream.Stream;
 /// A question and, after it is answered, its result.
 ///
 /// @param choices empty when the answer is a number
-/// @param offsets those that the student can click when that number is an offset
-/// @param given the student's answer; null before
-/// @param right the right answer; null before it is shown
-/// @param because the right answer as text; empty before
+/// @param offsets the offsets that the student can click, when that number is an offset
+/// @param given the student's answer; null until it is given
+/// @param right the right answer; null until it is revealed
+/// @param because the right answer as text; empty until it is revealed
 /// @param votes of the class in a lecture; null when one student answers
 public record ShownQuestion(
         String text,
@@ -38,10 +38,10 @@ public record ShownQuestion(
         String because,
         @Nullable Votes votes) {
     /// @param value index of the choice, or a broker's id
-    /// @param thing an item of the stage that chooses this when clicked; null for none
-    /// @param offset in the partition that is the thing, or [Spot#WHOLE]
-    /// @param output a value in the output of a command that chooses this; null for none
-    /// @param reply what is wrong with this idea; null for none
+    /// @param thing the subject on the stage that selects this choice when clicked; null for none
+    /// @param offset in the partition `thing`, or [Spot#WHOLE]
+    /// @param output a value in the output of a command that selects this choice; null for none
+    /// @param reply explains why this choice is wrong; null for none
     public record Choice(
             String text,
             long value,
@@ -53,8 +53,8 @@ public record ShownQuestion(
             this(text, value, thing, Spot.WHOLE, null, null);
         }
 
-        /// Whether a click on this item, or on a part of it, chooses this. A replica does not
-        /// choose its broker, because the student may want to inspect it first.
+        /// Whether the clicked subject is this choice's subject or a part of it. A replica does not
+        /// select its broker, because the student may want to inspect the replica first.
         public boolean isChosenBy(Subject clicked) {
             if (thing == null || offset != Spot.WHOLE) {
                 return false;
@@ -83,7 +83,7 @@ public record ShownQuestion(
         return new ShownQuestion(text, List.copyOf(choices), List.of(), null, null, "", null);
     }
 
-    /// @param cluster has the brokers to choose from
+    /// @param cluster supplies the brokers to choose from
     public static ShownQuestion of(Question question, Snapshot cluster) {
         List<Choice> choices =
                 switch (question) {
@@ -111,7 +111,7 @@ public record ShownQuestion(
                 : new Choice(offered.text(), index, spot.thing(), spot.offset(), null, reply);
     }
 
-    /// The places on the stage that the student can click, by the answer that they give.
+    /// The clickable spots on the stage, keyed by the answer that each gives.
     public Map<Long, Spot> spots() {
         Map<Long, Spot> spots = new LinkedHashMap<>();
         offsets.forEach(spot -> spots.put(spot.offset(), spot));
@@ -145,12 +145,13 @@ public record ShownQuestion(
         return new ShownQuestion(text, choices, offsets, given, right, because, others);
     }
 
-    /// With the answer and the votes of another round.
+    /// A copy with the given answer and the votes of `other`.
     public ShownQuestion answeredLike(ShownQuestion other) {
         return new ShownQuestion(text, choices, offsets, other.given, right, because, other.votes);
     }
 
-    /// Ends the vote. The answer with the most votes is that of the class.
+    /// Ends the vote. The answer with the most votes becomes the class's answer, unless there is a
+    /// tie.
     public ShownQuestion endVote() {
         if (votes == null) {
             return this;
@@ -185,7 +186,8 @@ public record ShownQuestion(
         return waits() && choices.stream().anyMatch(choice -> choice.output != null);
     }
 
-    /// The answer that a click on one of the [#spots] gives, from 0; empty if none waits for it.
+    /// The answer of the entry of [#spots] with this index, from 0; empty if the question does not
+    /// wait for an answer.
     public OptionalLong answerAt(int spot) {
         return spots().keySet().stream()
                 .skip(spot)
@@ -194,7 +196,7 @@ public record ShownQuestion(
                 .findFirst();
     }
 
-    /// What the student reads when the right answer is known.
+    /// The feedback text after the right answer is revealed.
     public String verdict() {
         if (!reply().isEmpty()) {
             return say("Not quite. %s Right answer: %s", reply(), because);
@@ -206,7 +208,7 @@ public record ShownQuestion(
                 because);
     }
 
-    /// What is wrong with the given answer. Empty unless it is known to be wrong.
+    /// The explanation of why the given answer is wrong. Empty unless it is known to be wrong.
     public String reply() {
         if (given == null || right == null || isRight()) {
             return "";

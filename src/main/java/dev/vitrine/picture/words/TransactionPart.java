@@ -10,7 +10,7 @@ import dev.vitrine.run.RecordRow;
 
 import org.jspecify.annotations.Nullable;
 
-/// What a record has to do with a transaction.
+/// A record's role in a transaction, and that transaction's state.
 public enum TransactionPart {
     NONE,
     /// The transaction is open.
@@ -70,8 +70,8 @@ public enum TransactionPart {
         };
     }
 
-    /// Whether a record that has no known transaction may belong to one that the snapshot no longer
-    /// keeps.
+    /// Whether a record without a known transaction may belong to a transaction that the snapshot
+    /// no longer keeps.
     public static boolean mayBeForgotten(ReplicaView log, long offset) {
         return log.transactions().size() >= SnapshotLimits.LOG_TRANSACTIONS_MAX
                 && log.transactions().stream()

@@ -15,10 +15,11 @@ import java.util.OptionalLong;
 public record Votes(List<Long> cast, boolean isOpen, @Nullable Typing typing) {
     public static final Votes NONE = new Votes(List.of(), true, null);
 
-    /// A digit that would make a count larger is ignored.
+    /// The largest count that can be typed. A digit that would exceed it is ignored.
     private static final int TYPED_MAX = 999;
 
-    /// @param count what is typed so far. It begins at 0, so the first digit replaces the old count
+    /// @param count the number typed so far. It starts at 0, so the first digit replaces the old
+    ///   count
     public record Typing(long answer, int count) {}
 
     public Votes {
@@ -79,7 +80,7 @@ public record Votes(List<Long> cast, boolean isOpen, @Nullable Typing typing) {
         return new Votes(cast, false, null);
     }
 
-    /// The answer of the class: the one with the most votes. Empty if there is no such answer.
+    /// The answer with the most votes; empty for a tie or without votes.
     OptionalLong mostChosen() {
         int most = cast.stream().distinct().mapToInt(this::of).max().orElse(0);
         List<Long> chosen = cast.stream().distinct().filter(each -> of(each) == most).toList();

@@ -90,8 +90,8 @@ public final class BrokerCards {
         place();
     }
 
-    /// Places cards and rows before anything is drawn, since the wires under the cards end at the
-    /// rows.
+    /// Computes the positions of cards and rows before anything is drawn, because the wires below
+    /// the cards end at the rows.
     private void place() {
         List<NodeView> brokers = scene.brokers();
         for (int i = 0; i < brokers.size(); i++) {
@@ -110,7 +110,7 @@ public final class BrokerCards {
         return replicaShapes;
     }
 
-    /// The height at which a replica's wires end; at the header when its row is not shown.
+    /// The y at which a replica's wires end; that of the header if its row is not shown.
     public double wireY(int node, TopicPartition id) {
         Double y = rows.wireY(node, id);
         return y == null ? headerY(node) : y;
@@ -156,7 +156,7 @@ public final class BrokerCards {
 
         double x = header.draw();
         Box name = geometry.nameLine(card);
-        // What has no room in the header takes the last line of the card.
+        // A note that does not fit in the header goes to the last line of the card.
         List<Place> places =
                 Stream.of(
                                 name,
@@ -193,7 +193,7 @@ public final class BrokerCards {
         return rows.padding();
     }
 
-    /// The number of replicas on a broker, on the second line from `x` on.
+    /// Writes the numbers of leaders and followers on a broker, on the second line from `x` on.
     private void summary(NodeView node, Box card, double x, double y, Colour ground) {
         List<PartitionView> here = scene.rowsOn(node.id());
         long leaders = here.stream().filter(each -> each.leader() == node.id()).count();
@@ -209,7 +209,7 @@ public final class BrokerCards {
             words = lead;
         }
         if (drawing.width(words, TextStyle.SMALL) > room && x > card.x() + padding()) {
-            // Badges take the room, and the first letters alone would say nothing.
+            // Badges fill the line, and a truncated label would say nothing.
             return;
         }
         String text = drawing.fit(words, room, TextStyle.SMALL);
@@ -240,7 +240,7 @@ public final class BrokerCards {
         foot(node, card, y, ground);
     }
 
-    /// For a card that is only its header.
+    /// Adds the note that a broker has no replicas, for a card that consists only of its header.
     private void noteInHeader(NodeView node, Box card, Colour ground) {
         SignMeaning meaning = SignMeaning.ofWords(mutedOn(ground), new Subject.OfNode(node.id()));
         if (!isSaidByRule(node)) {
@@ -275,8 +275,8 @@ public final class BrokerCards {
                 card.x() + padding(), centreY, fitting, TextStyle.SMALL, colour, Paint.of(ground));
     }
 
-    /// Internal topics are one line with the number of their partitions. On a low stage only the
-    /// card's tip has it.
+    /// Draws the card's last line, which counts the partitions of internal topics. On a low stage
+    /// only the card's tooltip has this text.
     private void foot(NodeView node, Box card, double y, Colour ground) {
         String words = internal(scene, node);
         if (words.isEmpty() || geometry.footHeight() == 0) {
@@ -325,7 +325,7 @@ public final class BrokerCards {
                 + (led == 0 ? "" : " · " + say("leads %s", NumberFormats.grouped(led)));
     }
 
-    /// `__consumer_offsets ×3, __transaction_state ×2`
+    /// The number of partitions per topic, such as `__consumer_offsets ×3, __transaction_state ×2`.
     private static String counts(List<PartitionView> partitions) {
         Map<String, Long> byTopic = new TreeMap<>();
         partitions.forEach(each -> byTopic.merge(each.id().topic(), 1L, Long::sum));
@@ -338,7 +338,7 @@ public final class BrokerCards {
         return ground == Colour.DEAD_CARD ? Colour.DEAD_TEXT : Colour.MUTED;
     }
 
-    /// Empty for a broker without replicas of Kafka's own topics.
+    /// The note that counts a broker's replicas of internal topics; empty if it has none.
     public static Optional<Note> internalTopics(StageScene scene, NodeView node) {
         return scene.internalOn(node.id()).stream()
                 .findFirst()

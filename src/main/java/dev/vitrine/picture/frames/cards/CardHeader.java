@@ -40,8 +40,8 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
-/// Draws the top of a broker's card: status light, name, badges, port and buttons. What does not
-/// fit goes to the second line, if there is one. The port and then the rack are left out first.
+/// Draws the top of a broker's card: status light, name, badges, port and buttons. Badges that do
+/// not fit go to the second line, if there is one. The port and then the rack are left out first.
 public final class CardHeader {
     private static final double LIGHT = 4.5;
     private static final double HALO = 7;
@@ -57,13 +57,14 @@ public final class CardHeader {
     private static final String CTRL = "CTRL";
     private static final String LAG = english("LAG");
 
-    /// Narrower cards leave out a button whose action is also in the inspector.
+    /// The minimum card width for three buttons. Narrower cards leave out a button whose action is
+    /// also in the inspector.
     private static final double THREE_BUTTONS = 300;
 
     /// From this width on, a card in a lesson has a larger name and role.
     private static final double LARGE_FROM = 460;
 
-    /// A narrower column has one button, on its second line.
+    /// A column narrower than this has only one button, on its second line.
     private static final double NARROW_COLUMN = 172;
 
     private static final Set<NodeState> BAD =
@@ -87,17 +88,17 @@ public final class CardHeader {
     /// A broker's name and the status light before it.
     private record Name(Shape.Label label, Shape.Dot light) {}
 
-    /// Where the next badge goes, and where its line ends.
+    /// The position (`x`, `y`) of the next badge, and the right end (`limit`) of its line.
     private double x;
 
     private double y;
     private double limit;
 
-    /// Where the second line ends.
+    /// The right end of the second line.
     private double secondLimit;
 
-    /// @param firstY the middle of the name's line
-    /// @param secondY that of the line below; NaN for none
+    /// @param firstY the vertical centre of the name's line
+    /// @param secondY the vertical centre of the second line; NaN if there is none
     CardHeader(
             DrawingBuilder drawing,
             StageScene scene,
@@ -110,8 +111,8 @@ public final class CardHeader {
         this(drawing, scene, node, card, padding, on, firstY, secondY, false);
     }
 
-    /// The heading of a broker's column in the grid. There the rows show roles, and a frame the
-    /// rack.
+    /// The heading of a broker's column in the grid. It omits role and rack, because the grid shows
+    /// them in its rows and with a frame.
     public static CardHeader ofColumn(
             DrawingBuilder drawing,
             StageScene scene,
@@ -178,7 +179,7 @@ public final class CardHeader {
         return options().isLesson() && card.width() >= LARGE_FROM;
     }
 
-    /// @return where the free room of the second line starts
+    /// @return the x at which the free space of the second line starts
     public double draw() {
         try (var _ = drawing.as(ShapeKey.of("header-" + node.id()))) {
             return drawLines();
@@ -224,8 +225,8 @@ public final class CardHeader {
         return scene.isLagging(node) && options().explains(Term.ISR) && !options().isLesson();
     }
 
-    /// The badges for its state, its role as the controller, and its faults. Each leaves room for
-    /// the next ones.
+    /// Draws the badges for the node's state, its role as the controller, and its faults. Each
+    /// badge leaves space for the following ones.
     private void health() {
         NodeBadges faults = NodeBadges.of(node.faults());
         double forFaults = faults.isEmpty() ? 0 : GAP + width(faults.summary());
@@ -250,7 +251,8 @@ public final class CardHeader {
         }
     }
 
-    /// The status light with the last badge, or an icon for the worst badge that has no room.
+    /// Draws the status light and the fenced or lagging badge. If a badge does not fit, an icon for
+    /// the worst such badge replaces the light.
     private void light(NodeBadges faults, boolean areDrawn) {
         if (isFenced() && !hasRoom(LOCK_BADGE)) {
             icon(Shape.Glyph.LOCK, "fenced-", "FENCED");
@@ -276,7 +278,8 @@ public final class CardHeader {
         }
     }
 
-    /// At rest, a healthy broker needs none.
+    /// Draws the symbol of a trouble, or else the status light. A healthy broker has a light only
+    /// while it shows its details.
     private void symbol() {
         PartState state = scene.stateOf(node);
         Shape.Dot light = name.light();
@@ -315,14 +318,14 @@ public final class CardHeader {
         return scene.options();
     }
 
-    /// The role of the only partition.
+    /// Draws the replica's role in the header, if the stage has only one partition.
     private void role() {
         List<PartitionView> here = scene.rowsOn(node.id());
         if (isColumn || !scene.isNamedInHeader() || here.isEmpty()) {
             return;
         }
         if (!node.isUp() && here.getFirst().leader() != node.id()) {
-            // That it is down says enough.
+            // A broker that is down needs no follower badge.
             return;
         }
         RoleWord role = RoleWord.of(scene, node, here.getFirst(), on).sized(isLarge());
@@ -331,7 +334,7 @@ public final class CardHeader {
         }
     }
 
-    /// An icon in place of the status light, when a badge does not fit.
+    /// Draws an icon in place of the status light, for a badge that does not fit.
     private void icon(Shape.Glyph glyph, String prefix, String state) {
         Shape.Dot light = name.light();
         Box box = new Box(light.x() - ICON / 2, light.y() - ICON / 2, ICON, ICON);
@@ -351,7 +354,8 @@ public final class CardHeader {
         }
     }
 
-    /// Whether a badge fits, on this line or the next.
+    /// Whether a badge of this width fits. Moves the position to the second line if the badge does
+    /// not fit on the first.
     private boolean hasRoom(double width) {
         if (x + width > limit && y == firstY && !Double.isNaN(secondY)) {
             x = card.x() + padding;
@@ -365,9 +369,11 @@ public final class CardHeader {
         return drawing.badgeWidth(badge, TextStyle.SMALL_STRONG);
     }
 
-    /// @param more room to leave for the badges that follow, if possible
-    /// @param least room that they need at least
-    /// @return whether the state was drawn
+    /// Draws the badge for the node's state, shortened if necessary.
+    ///
+    /// @param more the width to leave for the following badges, if possible
+    /// @param least the minimum width of those badges
+    /// @return false if the state needs a badge that does not fit
     private boolean state(double more, double least) {
         String words = text();
         if (words == null) {
@@ -429,10 +435,10 @@ public final class CardHeader {
         };
     }
 
-    /// Faults of the disk and the clock: in full, as a summary, or as an icon.
+    /// Draws the faults of the disk and the clock: in full, as a summary, or as an icon.
     ///
-    /// @param more room to leave for the badges that follow
-    /// @return whether the faults were drawn
+    /// @param more the width to leave for the following badges
+    /// @return false if there are faults and not even the icon fits
     private boolean faults(NodeBadges faults, double more) {
         if (faults.isEmpty()) {
             return true;
@@ -460,8 +466,10 @@ public final class CardHeader {
         return true;
     }
 
-    /// @param faulty room to leave for the faults; the badge shortens its text for it
-    /// @param more room to leave for the other badges, if possible
+    /// Draws the label of the active controller.
+    ///
+    /// @param faulty the width to leave for the fault badges; the label shortens its text for it
+    /// @param more the width to leave for the other badges, if possible
     private void controller(double faulty, double more) {
         String whole = say("controller");
         String text =
@@ -479,7 +487,7 @@ public final class CardHeader {
         }
     }
 
-    /// A lock and the word, or only the lock when the word does not fit.
+    /// Draws a lock with the label FENCED or CUT OFF, or only the lock if the label does not fit.
     private void fenced() {
         boolean isCutOff = scene.snapshot().isCutOff(node.id());
         String word = say(isCutOff ? "CUT OFF" : "FENCED");
@@ -506,7 +514,8 @@ public final class CardHeader {
         x = box.right() + GAP;
     }
 
-    /// A framed text on the first line; the second is for more important things.
+    /// Draws a framed text if it fits on the first line. The second line is reserved for more
+    /// important badges.
     private void framed(String text, TextStyle style, String what) {
         if (y != firstY || x + drawing.badgeWidth(text, style) > limit) {
             return;
@@ -533,7 +542,7 @@ public final class CardHeader {
 
     private record Button(Verb verb, Shape.Glyph glyph, String text) {}
 
-    /// @return the left end of the buttons
+    /// Draws the buttons right-aligned, and returns the x of their left end.
     private double buttons(double y) {
         List<Button> buttons = buttons();
         if (isNarrow() && !buttons.isEmpty()) {
@@ -580,7 +589,7 @@ public final class CardHeader {
         if (options().isLesson()) {
             return buttons;
         }
-        // The others stand at its left, so that it stays in its place.
+        // Further buttons go to the left, so that the kill or restart button keeps its position.
         boolean hasAll = scene.details().ofControls(new Subject.OfNode(node.id()));
         if (hasAll) {
             buttons.addFirst(
@@ -601,7 +610,7 @@ public final class CardHeader {
         return buttons;
     }
 
-    /// What a button does in the student's turn; null if it is no part of the turn.
+    /// The effect of a button in the student's turn; null if the button is not part of the turn.
     private Pulsing.@Nullable Effect turn(Verb verb) {
         for (Action action : options().turn()) {
             Verb own = TurnControl.verb(action, node.id());

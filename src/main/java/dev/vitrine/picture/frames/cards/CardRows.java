@@ -47,11 +47,12 @@ import java.util.Map;
 import java.util.Set;
 
 /// Draws the rows of the brokers' cards: partition, role, log, log end offset. The log has squares
-/// at [ZoomLevel#LANES]. [RecordRows] draws those at [ZoomLevel#RECORDS].
+/// at [ZoomLevel#LANES]. [RecordRows] draws the rows at [ZoomLevel#RECORDS].
 ///
 /// Rows keep their order as long as all fit. Otherwise the unhealthy ones come first.
 public final class CardRows {
-    /// How far a roomy row moves up for the high watermark's name below its cells.
+    /// How far the cells of a tall row move up, to leave space for the high watermark's label below
+    /// them.
     private static final double ROOM_FOR_NAME = 5;
 
     /// From the edge of a card to the edge of a row.
@@ -100,7 +101,7 @@ public final class CardRows {
         return measures.padding();
     }
 
-    /// Fixes where a card's rows are.
+    /// Computes the order and the positions of a card's rows.
     void place(NodeView node, Box card) {
         List<PartitionView> rows = scene.rowsOn(node.id());
         int shown = geometry.shown(rows.size());
@@ -144,7 +145,7 @@ public final class CardRows {
         return all.subList(geometry.shown(all.size()), all.size());
     }
 
-    /// @return how many rows there are
+    /// Draws the rows that fit, and returns their number.
     int draw(NodeView node, Box card, Colour ground) {
         List<PartitionView> all = orderedOn.getOrDefault(node.id(), List.of());
         int shown = geometry.shown(all.size());
@@ -226,7 +227,8 @@ public final class CardRows {
                 geometry.pitch());
     }
 
-    /// The word, if it is explained.
+    /// Adds the replica's role to `signs`, and draws its badge unless the role is hidden or shown
+    /// in the card's header.
     private void role(
             Box card,
             double y,
@@ -279,7 +281,7 @@ public final class CardRows {
         int columns = measures.cells(card.width());
         StageLogs.Room room = new StageLogs.Room(box, pitch, columns, on);
         LogDrawing drawn = logs.draw(node, partition, log, room, signs);
-        // The squares of free play have no room for words.
+        // The squares of free play have no space for notes.
         if (scene.options().isLesson() || drawn.track().window().detail() == Detail.NAMED) {
             notes.add(
                     partition,
@@ -301,7 +303,7 @@ public final class CardRows {
         replicaShapes.add(ReplicaShape.of(scene, palette, node, partition, extent, hue, on));
     }
 
-    /// @return where it ends
+    /// Draws the partition's name, and returns the x of its right end.
     private double label(Box card, double y, PartitionView partition, ReplicaRole role, Paint on) {
         TopicPartition id = partition.id();
         Colour colour =

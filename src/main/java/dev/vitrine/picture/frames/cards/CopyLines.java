@@ -67,7 +67,8 @@ public final class CopyLines {
         this.hue = replication.scene().hue(replication.partition().id());
     }
 
-    /// They need a stage with one partition, and cards that lie one below the other.
+    /// Whether the stage has copy lines. They need a single partition, and stacked cards that are
+    /// wide enough.
     static boolean areDrawn(StageScene scene, StageGeometry geometry) {
         Box first = geometry.cards().getFirst();
         return ExploredLevels.showsSigns(scene, geometry)
@@ -136,8 +137,8 @@ public final class CopyLines {
                 : line;
     }
 
-    /// The way past the cards between a leader and a follower, along the arrow or around a broker
-    /// that is down; null where a copy moves straight to its place.
+    /// The route of a copy past the cards between leader and follower: along the arrow, or around a
+    /// broker that is down. Null if the copy moves in a straight line.
     public static @Nullable Route pastOthers(
             StageScene scene, StageGeometry geometry, int leader, int follower) {
         List<Integer> order = scene.brokers().stream().map(NodeView::id).toList();
@@ -160,7 +161,8 @@ public final class CopyLines {
         return cards.stream().allMatch(card -> card.x() == cards.getFirst().x());
     }
 
-    /// It leaves the leader's card at the nearer corner, so that it crosses no consumer's wire.
+    /// The vertical segment of an arrow beside the cards. It leaves the leader's card at the nearer
+    /// corner, so that it crosses no consumer's wire.
     private static Shape.Wire side(StageScene scene, Box from, Box to, int lane) {
         double x =
                 from.right()
@@ -202,7 +204,9 @@ public final class CopyLines {
         return line;
     }
 
-    /// @param side of the words: 1 for the right, -1 for the left
+    /// Draws the barrier with its label, and returns their bounds.
+    ///
+    /// @param side of the label: 1 for the right, -1 for the left
     private Box barrier(int follower, double x, double y, int side) {
         Box bar = new Box(x - BAR_WIDTH / 2, y - BAR_HEIGHT / 2, BAR_WIDTH, BAR_HEIGHT);
         drawing.add(

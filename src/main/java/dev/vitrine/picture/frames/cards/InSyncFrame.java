@@ -35,7 +35,8 @@ public final class InSyncFrame {
     /// The title of a row begins this far above the row.
     private static final double ROW_LIFT = 2;
 
-    /// Where the words are on the frame, as a share of its width. The copy lines are to the right.
+    /// The position of the label on the frame, as a fraction of its width. The copy lines are to
+    /// the right.
     private static final double WORDS_AT = 0.36;
 
     private final Replication replication;
@@ -52,7 +53,7 @@ public final class InSyncFrame {
     }
 
     /// @param below gets the frame, which lies below the wires and the cards
-    /// @param above gets its words
+    /// @param above gets the frame's label
     public static void aroundCards(
             DrawingBuilder below,
             DrawingBuilder above,
@@ -82,7 +83,8 @@ public final class InSyncFrame {
         }
     }
 
-    /// The words stand at the broker for which the partition waits.
+    /// Draws the label without a frame if no in-sync replica has a card. The label stands at the
+    /// broker for which the partition waits.
     private void noMembers(DrawingBuilder drawing) {
         Box card =
                 replication.awaited().stream()
@@ -100,8 +102,8 @@ public final class InSyncFrame {
         }
     }
 
-    /// A count on a part of the frame would seem to count that part, so the first names the
-    /// members.
+    /// The label of one frame. If there are several frames, the first lists the members, because a
+    /// count would seem to apply to that frame alone.
     private String text(List<List<Integer>> groups, List<Integer> group) {
         if (groups.size() == 1 || replication.partition().isOffline()) {
             return replication.inSyncText();
@@ -146,7 +148,8 @@ public final class InSyncFrame {
                 SignMeaning.of(Sign.ISR, replication.inSyncTextColour(), about));
     }
 
-    /// The members that share a frame. A frame never includes the card of another broker.
+    /// Splits the in-sync brokers into groups that share a frame. A frame never includes the card
+    /// of another broker.
     private List<List<Integer>> groups() {
         List<Integer> members =
                 replication.partition().isr().stream()
@@ -178,7 +181,7 @@ public final class InSyncFrame {
                 nodes.stream().flatMap(node -> Stream.ofNullable(brokers.card(node))).toList());
     }
 
-    /// Less than half of the gap between two cards.
+    /// The padding around the cards: just under half of the gap between two cards, within limits.
     private double padding() {
         List<Box> cards = geometry.cards();
         double gap = cards.size() < 2 ? 0 : cards.get(1).y() - cards.getFirst().bottom();
@@ -194,8 +197,10 @@ public final class InSyncFrame {
                 && replication.partition().isr().contains(node);
     }
 
-    /// @param hasTitle such a row is filled from top to bottom, so an outline would cross its
-    ///   words. It gets a bar at its left edge
+    /// Marks one row as in sync.
+    ///
+    /// @param hasTitle whether the row has a title. An outline would cross its labels, so it gets a
+    ///   bar at its left edge instead
     /// @return the background of the row
     static Paint aroundRow(
             DrawingBuilder drawing,

@@ -20,8 +20,8 @@ import dev.vitrine.picture.shapes.SignMeaning;
 
 import java.util.List;
 
-/// Draws the controllers that are no brokers: round cards in a frame that says whether they are a
-/// majority.
+/// Draws the controllers that are not brokers: rounded cards in a frame that says whether a
+/// majority of them runs.
 public record MajorityFrame(DrawingBuilder drawing, StageScene scene, Highlight highlight) {
     private static final double RADIUS = 21;
     private static final double CARD_RADIUS = 16;

@@ -19,7 +19,7 @@ import java.util.List;
 /// The pills beside a node's name. Each list has the forms of one pill, the longest first, and is
 /// empty if the node has no such pill.
 record NodePills(StageScene scene, NodeView node) {
-    /// Of a controller that is no broker.
+    /// The pill `active` or `standby` of a running controller that is not a broker.
     List<CardBadge> role() {
         Subject subject = new Subject.OfNode(node.id());
         String id = "controller-" + node.id();
@@ -48,7 +48,7 @@ record NodePills(StageScene scene, NodeView node) {
                 CardBadge.pill(id, node.rack(), true, meaning));
     }
 
-    /// The state in a lesson; null while the node runs.
+    /// The untranslated label of a node's state in a lesson; null while the node runs.
     static @Nullable String word(NodeState state) {
         return switch (state) {
             case RUNNING -> null;

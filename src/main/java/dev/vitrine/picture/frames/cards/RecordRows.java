@@ -58,8 +58,8 @@ final class RecordRows {
         return measures.centre() + lines.above();
     }
 
-    /// @param header the line of the broker's name
-    /// @return the box of the cells
+    /// @param header the bounds of the line with the broker's name
+    /// @return the bounds of the cells
     Box draw(
             NodeView node,
             PartitionView partition,
@@ -114,7 +114,8 @@ final class RecordRows {
         return new Box(x, box.y(), right - x, box.height());
     }
 
-    /// The room for the boxes of segments: from the title to below the offsets.
+    /// The area for the boxes of segments, from the title to below the offsets; null if no segments
+    /// are shown.
     private @Nullable Box segments(Box band, Box cells) {
         double top = band.y() + measures.title();
         double bottom =

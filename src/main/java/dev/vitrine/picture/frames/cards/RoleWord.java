@@ -23,7 +23,7 @@ import dev.vitrine.picture.shapes.TextStyle;
 import dev.vitrine.picture.signs.Note;
 import dev.vitrine.picture.signs.rules.RoleRule;
 
-/// A replica's role as a word: `leader` or `follower`.
+/// The badge that shows a replica's role: `leader` or `follower`.
 record RoleWord(
         Term term,
         String text,
@@ -44,7 +44,7 @@ record RoleWord(
         ReplicaRole role = ReplicaRole.of(node, partition);
         RoleRule rule = new RoleRule(new Replication(scene, partition));
         Term term = partition.leader() == node.id() ? Term.LEADER : Term.FOLLOWER;
-        // Only the header of a card has room for more than one word.
+        // Only the header of a card has space for a text longer than one word.
         boolean isMistaken = scene.isNamedInHeader() && rule.replication().thinksItLeads(node.id());
         Note word = rule.news(node).filter(_ -> isMistaken).orElseGet(() -> rule.role(node));
         String text = rule.hasWord(node) ? word.forms().getFirst() : "";
@@ -84,7 +84,7 @@ record RoleWord(
         return drawing.badgeWidth(text, style());
     }
 
-    /// @return its right end
+    /// @return the x of the badge's right end
     double draw(
             DrawingBuilder drawing, double x, double centreY, NodeView node, TopicPartition id) {
         double height = isLarge ? LARGE_HEIGHT : HEIGHT;

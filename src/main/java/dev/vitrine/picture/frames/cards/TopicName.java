@@ -8,13 +8,15 @@ import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.TextStyle;
 
-/// In free play, a click on the topic in the name of a replica's row selects the topic.
+/// Makes the topic in the name of a replica's row clickable, so that a click selects the topic in
+/// free play.
 final class TopicName {
     private TopicName() {}
 
-    /// @param x where the name begins
-    /// @param y its middle
-    /// @param end where it ends, with the partition's number; the topic may be cut short
+    /// @param x the left end of the name
+    /// @param y the vertical centre of the name
+    /// @param end the right end of the name, including the partition's number; the topic may be
+    ///   truncated
     static void add(
             DrawingBuilder drawing,
             Subject.OfReplica row,

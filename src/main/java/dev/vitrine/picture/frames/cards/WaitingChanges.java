@@ -24,7 +24,7 @@ final class WaitingChanges {
     private static final double LINE = 17;
     private static final double HEIGHT = 44;
 
-    /// From the request to the frame. The barrier is in the middle.
+    /// The distance from the request to the controllers' frame. The barrier is in the middle.
     private static final double WAY = 26;
 
     private static final double BAR_WIDTH = 6;
@@ -32,9 +32,9 @@ final class WaitingChanges {
 
     private WaitingChanges() {}
 
-    /// The newest request for a topic, with a barrier between it and the controllers.
+    /// Draws the newest request for a topic, with a barrier between it and the controllers.
     ///
-    /// @param room ends at the frame of the controllers
+    /// @param room the available area, which ends at the frame of the controllers
     static void request(DrawingBuilder drawing, StageScene scene, Box room) {
         Snapshot snapshot = scene.snapshot();
         List<String> topics =

@@ -37,10 +37,10 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/// One group of [GroupsSideBySide]: its name and generation, its members, who read which partition
-/// in its last change, and what that meant for the members.
+/// Draws one group of [GroupsSideBySide]: its name and generation, its members, which member read
+/// which partition during the last membership change, and the effect on the members.
 ///
-/// @param group null until a coordinator knows it
+/// @param group null until a coordinator knows the group
 /// @param outlines of the members that the step will start
 record GroupColumn(
         DrawingBuilder drawing,
@@ -69,7 +69,7 @@ record GroupColumn(
     /// The first phase in which a group can wait.
     private static final int WAIT = 2;
 
-    /// @param indent the room at the left of the lanes
+    /// @param indent the width to leave free at the left of the lanes
     void draw(Box box, List<TopicPartition> ids, double indent) {
         Colour colour = group == null ? Colour.MUTED : ClientColours.of(group).text();
         boolean rebalances = group != null && group.state().isRebalancing();
@@ -146,7 +146,7 @@ record GroupColumn(
                 subject());
     }
 
-    /// For tips and screen readers.
+    /// A one-line summary of the change, for tooltips and screen readers.
     static String words(LastChange change) {
         long tenths = Math.round(change.longestGapMs() / 100.0);
         String gap =
@@ -166,7 +166,7 @@ record GroupColumn(
                 .toList();
     }
 
-    /// Whether a consumer is about to join. Then the change before is no news.
+    /// Whether a consumer is about to join. The column then hides the previous change.
     private boolean hasNewcomer() {
         return !outlines.isEmpty() || clients().stream().anyMatch(GroupColumn::waitsToJoin);
     }
@@ -232,7 +232,7 @@ record GroupColumn(
         }
         for (Reference pin : scene.options().references()) {
             if (pin.sign() == Sign.PIN && pin.subjects().equals(List.of(subject))) {
-                // The chart has no free place near the card.
+                // Show the pin as a badge, because the chart has no free space near the card.
                 return CardBadge.pill(
                         "word-client-" + client.name(),
                         pin.phrase(),
@@ -277,7 +277,8 @@ record GroupColumn(
                         : say("the broker makes the plan"));
     }
 
-    /// What a member that stays had to do for the new plan, or else who makes the plan.
+    /// The texts, longest first, that say who computes the assignment and whether a remaining
+    /// member had to rejoin.
     private List<String> plan(LastChange change, Handover handover) {
         String planner = protocol(change.group()).getFirst();
         List<String> staying = staying(change, handover);
@@ -302,7 +303,8 @@ record GroupColumn(
                 count);
     }
 
-    /// The members that read before the change and still do, in the order of their partitions.
+    /// The ids of the members that read before the change and are still in the group, in the order
+    /// of their partitions.
     private static List<String> staying(LastChange change, Handover handover) {
         return handover.readers().values().stream()
                 .map(List::getFirst)
@@ -339,7 +341,7 @@ record GroupColumn(
         }
     }
 
-    /// Whether a member that had no work could read while the group waited.
+    /// Writes whether a remaining member other than `busy` could read while the group waited.
     private void meanwhile(Box line, LastChange change, Handover handover, String busy) {
         staying(change, handover).stream()
                 .filter(member -> !member.equals(busy))
@@ -376,7 +378,7 @@ record GroupColumn(
         }
     }
 
-    /// Writes the first text that fits, or else a part of the last.
+    /// Writes the first text that fits, or else the last text truncated.
     private void write(Box line, Sign sign, Colour colour, TextStyle style, List<String> texts) {
         String text =
                 texts.stream()

@@ -58,7 +58,7 @@ public final class GroupsSideBySide {
     private static final double MARGIN = 14;
     private static final double NARROW_MARGIN = 4;
 
-    /// For the sentence on what just happened.
+    /// The height reserved for the sentence on what has just happened.
     private static final double FOOT = 28;
 
     private static final double GAP = 12;
@@ -81,7 +81,7 @@ public final class GroupsSideBySide {
         this.contents = contents;
     }
 
-    /// Draws those of some groups that the snapshot has.
+    /// Draws the named groups. Skips names that the snapshot does not have.
     public static Drawing of(List<String> names, DrawingInput input, TextMeasure measure) {
         StageOptions options = new StageOptions(true, EnumSet.allOf(Term.class), List.of());
         StageScene scene = new StageScene(input.snapshot(), input.nowMs(), options, List.of());
@@ -90,7 +90,7 @@ public final class GroupsSideBySide {
         return new GroupsSideBySide(input, scene, RecordContents.NONE, measure).draw(known);
     }
 
-    /// The same in words.
+    /// Describes the last change of each named group as text.
     public static String describe(List<String> names, Snapshot snapshot) {
         return String.join(
                 "; ",
@@ -101,13 +101,14 @@ public final class GroupsSideBySide {
                         .toList());
     }
 
-    /// Whether a step asks for this picture. It has controls only to start consumers.
+    /// Whether a step asks for this chart. The chart has no controls except to start consumers, so
+    /// the student's turn must need no others.
     public static boolean isWanted(StageOptions options) {
         return options.references().stream().anyMatch(each -> each.sign() == Sign.READERS)
                 && options.turn().stream().allMatch(Action.StartConsumer.class::isInstance);
     }
 
-    /// Draws all groups, with those that the step starts.
+    /// Draws the groups on the stage and those that the step starts.
     public Drawing draw() {
         Stream<String> started = StageClient.right(scene).stream().map(StageClient::groupName);
         return draw(
@@ -161,16 +162,17 @@ public final class GroupsSideBySide {
         }
         DrawingBuilder rings = new DrawingBuilder(measure);
         Rings.draw(rings, elements, input.pointedOut());
-        // As with the brokers, what a lesson points at has an element, but no visible ring.
+        // As on the brokers' stage, a subject that the lesson points at gets a ring element, but no
+        // visible ring.
         List<DrawnElement> all = new ArrayList<>(rings.drawing(input.width(), whole).elements());
         all.addAll(elements);
         List<Shape> shapes = drawing.drawing(input.width(), whole).shapes();
         return new Drawing(input.width(), whole, shapes, List.copyOf(all));
     }
 
-    /// The groups share the names of the partitions.
+    /// Draws the groups as columns that share the partition labels.
     ///
-    /// @param labels the width of these names
+    /// @param labels the width of the partition labels
     /// @return the bottom of the groups
     private double sideBySide(List<String> names, List<TopicPartition> ids, double labels) {
         double room = input.height() - MARGIN - FOOT;
@@ -193,7 +195,8 @@ public final class GroupsSideBySide {
         return top + height;
     }
 
-    /// On a phone each group has the whole width, and its own names of the partitions.
+    /// Draws the groups one below the other for a narrow stage, each with its own partition labels.
+    /// Returns their bottom.
     private double stacked(List<String> names, List<TopicPartition> ids, double labels) {
         double pitch = LANE_MIN + 2;
         double height = GroupColumn.ABOVE + GroupColumn.BELOW + ids.size() * pitch;

@@ -15,27 +15,29 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/// Who read each partition of a group before, during and after its [LastChange], in phases. A stop
-/// of a few milliseconds gets a whole phase, so that it can be seen and is the same in each run.
+/// The member that read each partition of a group before, during and after its [LastChange], in
+/// phases. A stop of a few milliseconds gets a whole phase, so that it is visible and is the same
+/// in each run.
 ///
 /// Phase 0 is the time before the change, and the last phase the time after it. Between them are
 /// the moments in which partitions changed their readers, with a wait between two moments.
 ///
-/// @param readers for each partition the member id in each phase; empty for nobody
+/// @param readers for each partition the member id in each phase; empty if no member reads it
 record Handover(int phases, Map<TopicPartition, List<String>> readers) {
     /// Two times that are at least this far apart belong to different moments.
     private static final long WAIT_MS_MIN = 2_000;
 
-    /// Later moments count to the last of these.
+    /// The maximum number of moments. Later times are merged into the last moment.
     private static final int MOMENTS_MAX = 3;
 
-    /// A member lost a partition.
+    /// An interruption of a partition's consumption, from when a member lost it until a member got
+    /// it.
     ///
-    /// @param next the member that got it; empty while nobody has
+    /// @param next the id of the member that got it; empty while the partition is unowned
     /// @param regainedMs when that member got it, or now
     private record Stop(String former, long lostMs, String next, long regainedMs) {}
 
-    /// Only the present readers, in one phase.
+    /// A handover of one phase, with only the current readers.
     static Handover now(GroupView group) {
         Map<TopicPartition, List<String>> readers = new LinkedHashMap<>();
         group.past().open().forEach(hold -> readers.put(hold.id(), List.of(hold.memberId())));
@@ -106,7 +108,7 @@ record Handover(int phases, Map<TopicPartition, List<String>> readers) {
         return stops;
     }
 
-    /// When each moment begins.
+    /// Clusters the sorted times into moments, and returns the start time of each.
     private static List<Long> moments(Set<Long> times) {
         List<Long> moments = new ArrayList<>();
         long last = 0;
@@ -140,7 +142,7 @@ record Handover(int phases, Map<TopicPartition, List<String>> readers) {
                 .toList();
     }
 
-    /// Those that a member had before, and that nobody reads at some time.
+    /// The partitions that a member had before the change, and that have no reader in some phase.
     List<TopicPartition> givenUp(String memberId) {
         return of(memberId, 0).stream()
                 .filter(id -> readers.getOrDefault(id, List.of()).contains(""))

@@ -52,10 +52,10 @@ record HandoverLanes(
     private static final double SPACING = 4;
     private static final double PALE = 0.2;
 
-    /// A wait is so much wider than another phase.
+    /// The width of a wait, as a multiple of the width of another phase.
     private static final double WAIT = 1.7;
 
-    /// @param area with the captions
+    /// @param area includes the captions
     void draw(Box area) {
         double pitch = (area.height() - CAPTION) / ids.size();
         for (int phase = 0; phase < handover.phases(); phase++) {
@@ -87,7 +87,7 @@ record HandoverLanes(
         return new Box(left, y, right - left, height);
     }
 
-    /// Of the first phases.
+    /// The total relative width of the first `phases` phases.
     private double weight(int phases) {
         return IntStream.range(0, phases)
                 .mapToDouble(phase -> handover.isWait(phase) ? WAIT : 1)
@@ -134,7 +134,7 @@ record HandoverLanes(
                 : List.of(say("done"));
     }
 
-    /// The id of a member that is at work in a wait; empty for none.
+    /// The id of a member that is processing records during the given wait; empty for none.
     String busy(int phase) {
         return ids.stream()
                 .filter(handover.readers()::containsKey)
@@ -148,7 +148,8 @@ record HandoverLanes(
         return Objects.requireNonNull(handover.readers().get(id)).get(phase);
     }
 
-    /// Whether a member needs time for each record, and the partition has some.
+    /// Whether the member needs processing time for each record, and the partition has readable
+    /// records.
     private boolean hasWork(TopicPartition id, String memberId) {
         ClientView client = scene.snapshot().client(change.clientOf(memberId));
         PartitionView partition = scene.snapshot().partition(id.topic(), id.partition());
@@ -158,7 +159,9 @@ record HandoverLanes(
                 && new ShownConsumer(client.settings()).takesTime();
     }
 
-    /// @param to the phase after its last one
+    /// Draws the bar of one reader in a partition's lane.
+    ///
+    /// @param to the phase after the bar's last phase
     private void bar(Box box, TopicPartition id, String memberId, int from, int to) {
         GroupView group = change.group();
         Subject ofGroup = new Subject.OfGroup(group.name());
@@ -192,7 +195,7 @@ record HandoverLanes(
                 SignMeaning.of(Sign.READERS, colour.text(), ofGroup, client, partition));
     }
 
-    /// What a busy member works on, from the longest text to the shortest; nothing for the others.
+    /// The labels of a busy member's bar, longest first; empty if the member is not busy.
     private List<String> work(TopicPartition id, String memberId, int from, int to) {
         PartitionView partition = scene.snapshot().partition(id.topic(), id.partition());
         ReplicaView log = partition == null ? null : partition.log(partition.leader());

@@ -16,14 +16,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// The last time that a member joined or left a group, and who read which partition until all
+/// The last join or leave of a group member, with the partitions' owners from then until all
 /// partitions had a reader again.
 ///
 /// @param atMs when the member joined or left
 /// @param member null if there has been only one member
-/// @param joined whether it joined; otherwise it left
-/// @param holds who has read what since then; one for each time that a member read a partition, and
-///   one for each time that nobody did
+/// @param joined whether the member joined; otherwise it left
+/// @param holds the ownership intervals since then: one for each time that a member read a
+///   partition, and one for each time that a partition was unowned
 /// @param settledMs when the group had settled again, or now
 record LastChange(
         GroupView group,
@@ -78,8 +78,8 @@ record LastChange(
         return Math.max(atMs, Math.max(rebalancedMs, readMs));
     }
 
-    /// The holds in the order of their beginnings. While a member gives up a partition or pauses,
-    /// it still has it, so that is one hold.
+    /// The holds by start time, with adjacent holds of the same member and partition merged. A
+    /// member still owns a partition while it gives it up or pauses.
     private static List<Hold> joined(GroupHistory past) {
         List<Hold> all = new ArrayList<>(past.ended());
         all.addAll(past.open());
@@ -138,7 +138,7 @@ record LastChange(
         return member != null && joined && member.memberId().equals(memberId);
     }
 
-    /// The member that joined or left.
+    /// The client name of the member that joined or left; empty if there is none.
     String who() {
         return member == null ? "" : clientOf(member.memberId());
     }
@@ -153,7 +153,7 @@ record LastChange(
                 .filter(each -> each.isOpen() || each.toMs() > atMs || each.fromMs() >= atMs);
     }
 
-    /// Empty for an unknown member.
+    /// The client name of a member; empty for an unknown member.
     String clientOf(String memberId) {
         return group.past().members().stream()
                 .filter(each -> each.memberId().equals(memberId))

@@ -40,8 +40,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// A program that counts with Kafka Streams, below its topics. A lesson shows this in place of the
-/// brokers while its text refers to a sign that needs this chart.
+/// Draws a Kafka Streams application that counts records, below its topics. A lesson shows this
+/// chart in place of the brokers while its text refers to a sign that needs it.
 ///
 /// ```text
 ///   orders        repartition topic       changelog
@@ -56,7 +56,7 @@ public final class StreamsPicture {
 
     private static final double MARGIN = 14;
 
-    /// For the sentence on what just happened.
+    /// The height reserved for the sentence on what has just happened.
     private static final double FOOT = 28;
 
     private static final double GAP = 16;
@@ -79,7 +79,7 @@ public final class StreamsPicture {
     private final @Nullable ClientView client;
     private final Subject subject;
 
-    /// @param repartitions whether it counts by value
+    /// @param repartitions whether the program counts by value, and so needs a repartition topic
     public record Program(String name, String application, String topic, boolean repartitions) {}
 
     public StreamsPicture(
@@ -185,7 +185,8 @@ public final class StreamsPicture {
         return card.bottom();
     }
 
-    /// On a phone the parts stand below each other, in the order in which a record passes them.
+    /// Draws the parts one below the other for a narrow stage, in the order in which a record
+    /// passes them. Returns the bottom of the picture.
     private double stacked() {
         Box read = new Box(NARROW_MARGIN, MARGIN, input.width() - 2 * NARROW_MARGIN, TOPIC_STACKED);
         topics.draw(read, program.topic(), program.topic(), say("the records to count"));
@@ -260,9 +261,9 @@ public final class StreamsPicture {
         drawing.sign(sign.word(), text, box, SignMeaning.of(sign, colour, subject));
     }
 
-    /// Below a topic or a part of the program.
+    /// Draws a vertical arrow below a topic or a part of the program.
     ///
-    /// @param share of that box's width
+    /// @param share the arrow's horizontal position, as a fraction of that box's width
     private void arrow(Box topic, double share, boolean isUp, String word, boolean isActive) {
         double x = Math.rint(topic.x() + share * topic.width());
         double upper = topic.bottom() + 3;
@@ -284,7 +285,9 @@ public final class StreamsPicture {
         }
     }
 
-    /// @param heading the width of the part with its name
+    /// Draws the program's card.
+    ///
+    /// @param heading the width of the part with the program's name
     private void card(Box box, double heading) {
         Shape.Dash dash = isRunning() ? Shape.Dash.SOLID : Shape.Dash.DASHED;
         Paint edge = Paint.of(isRunning() ? Colour.CARD_BORDER : Colour.FAINT);
@@ -382,7 +385,7 @@ public final class StreamsPicture {
                 : say("%s from the changelog + %s new", restored, grouped(added));
     }
 
-    /// @return where the text ends
+    /// Writes a text truncated to `room`, and returns the x of its right end.
     private double write(
             double x, double y, double room, String text, TextStyle style, Colour colour) {
         return drawing.label(x, y, drawing.fit(text, room, style), style, colour, CARD);

@@ -27,7 +27,7 @@ import dev.vitrine.picture.shapes.TextStyle;
 
 import java.util.List;
 
-/// The card of a topic in the [StreamsPicture]: what it is for, and the leaders' logs.
+/// Draws the card of a topic in the [StreamsPicture]: its purpose, and the leaders' logs.
 record StreamsTopic(
         DrawingBuilder drawing, DrawingInput input, StageScene scene, RecordContents contents) {
     /// Further partitions are left out.

@@ -21,8 +21,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// Lists on a producer's card the in-sync replicas, and whether its answer waits for each. It is
-/// shown while a text refers to it. A topic with several partitions has a line for each.
+/// A note on a producer's card that lists the in-sync replicas, and whether the acknowledgement
+/// waits for each. It is shown while a text refers to it. A topic with several partitions has a
+/// line per partition.
 ///
 /// @param colour the producer's colour
 /// @param width of the note

@@ -19,9 +19,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/// What the batches of a producer cost since it started, beside the costs with its settings before.
+/// A note with a producer's batching costs (requests, bytes, waiting time) since it started, beside
+/// the costs with its previous settings.
 ///
-/// @param rate the records that it sends in a second; 0 if it sends on request
+/// @param rate the records that the producer sends per second; 0 if it sends on request
 record BatchCosts(NoteOnCard note, Colour colour, double rate) {
     private static final long SECOND_MS = 1_000;
 
@@ -34,7 +35,8 @@ record BatchCosts(NoteOnCard note, Colour colour, double rate) {
         return lines.isEmpty() ? lines : note.of(Sign.BATCH_COSTS, colour, lines);
     }
 
-    /// Only what is the same in every run.
+    /// The lines for a producer that sends on request. They have only values that are the same in
+    /// every run.
     private List<CardPart> totals(Batching batching) {
         List<CardPart> lines = new ArrayList<>();
         Costs costs = batching.costs();
@@ -88,7 +90,7 @@ record BatchCosts(NoteOnCard note, Colour colour, double rate) {
         private static final double HEIGHT = 20;
         private static final double GAP = 6;
 
-        /// Where the numbers end, as a share of the width.
+        /// The right end of the numbers, as a fraction of the width.
         private static final double NUMBERS_END = 0.68;
 
         @Override

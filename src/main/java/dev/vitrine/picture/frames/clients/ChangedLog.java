@@ -23,15 +23,15 @@ import dev.vitrine.picture.shapes.TextStyle;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Says on a consumer's card what it did when the log no longer had records that it had read: it
-/// went back, or it gave up. It is shown while a text refers to it, on a stage with one partition.
+/// A note on a consumer's card about its reaction to a log truncation: it went back, or it gave up.
+/// The note is shown while a text refers to it, on a stage with one partition.
 ///
 /// @param width of the note
 record ChangedLog(DrawingBuilder drawing, StageScene scene, StageClient client, double width) {
     private static final int RECORDS_MAX = 5;
     private static final String EXCEPTION = "LogTruncationException";
 
-    /// They replace the list of its records.
+    /// The note, which replaces the list of received records; empty if it is not shown.
     List<CardPart> parts(ReceivedRecords source) {
         ClientView view = client.view();
         Consumed consumed = view == null ? null : view.consumed();
@@ -64,7 +64,8 @@ record ChangedLog(DrawingBuilder drawing, StageScene scene, StageClient client, 
         return lines;
     }
 
-    /// A new record at an offset that it has passed shows that the log has changed.
+    /// The received records, split where the consumer went back; empty if it did not. A new record
+    /// at an offset that the consumer has passed shows that the log has changed.
     private List<CardPart> wentBack(List<ReceivedRecord> read) {
         for (int turn = read.size() - 1; turn > 0; turn--) {
             ReceivedRecord next = read.get(turn);

@@ -34,14 +34,14 @@ import java.util.List;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
-/// The card of a client: what it says, and how it is drawn. [ClientSummary] makes it.
+/// The content and the drawing of a client's card. [ClientSummary] creates it.
 ///
 /// @param state null for none
 /// @param badges at the name, the most important first
-/// @param asides texts for the place beside the name, the longest first; the first that fits is
+/// @param asides texts for the space beside the name, the longest first; the first that fits is
 ///   shown
 /// @param parts below the name
-/// @param extras the records that it received, and controls: they come and go, and the card grows
+/// @param extras the received records and the controls. They come and go, and the card grows
 ///   downwards for them
 public record ClientCard(
         StageClient client,
@@ -60,7 +60,7 @@ public record ClientCard(
     private static final double PADDING = 10;
     private static final double ROW_PADDING = 4;
 
-    /// Above the name and below the last part.
+    /// The padding above the name and below the last part.
     private static final double SPACING = 9;
 
     private static final double LOW_SPACING = 4;
@@ -108,7 +108,8 @@ public record ClientCard(
         return detail == ClientDetail.ROW;
     }
 
-    /// Whether it is no member of its group any more. With the internals it stays in the frame.
+    /// Whether the client is no longer a member of its group, and so stands outside the group's
+    /// frame. Always false while the internals are shown.
     boolean isOut() {
         return !options.showsInternals() && state != null && client.member() == null;
     }
@@ -137,7 +138,7 @@ public record ClientCard(
         }
     }
 
-    /// @return the colour behind the texts
+    /// Draws the card's background, and returns the colour behind the texts.
     private Paint plate(DrawingBuilder drawing, Box box, boolean selected) {
         if (isRow() && !selected && !look.isTrouble()) {
             return Paint.of(Colour.STAGE);
@@ -165,7 +166,7 @@ public record ClientCard(
         TextStyle asideStyle = isRow() ? TextStyle.SMALL : TextStyle.BODY;
         double y = line.centreY();
         double nameWidth = drawing.width(name(), style);
-        // Without an edge for a badge, the name gives way.
+        // If the card's edge has no space for a badge, the badges may truncate the name.
         boolean hasEdge = spacing(detail) == SPACING;
         double width;
         try (var _ = drawing.as(drawing.key().part("badges"))) {
@@ -222,8 +223,8 @@ public record ClientCard(
         return Stream.concat(parts.stream(), extras.stream()).toList();
     }
 
-    /// With the internals a click on a member selects the member, which is more exact than its
-    /// client id.
+    /// The element of a client's card. While the internals are shown, a click on a group member
+    /// selects the member, which is more exact than its client id.
     public static DrawnElement element(
             StageClient client, StageOptions options, String plainTip, Box box) {
         GroupView group = client.group();
@@ -250,7 +251,7 @@ public record ClientCard(
                 new Subject.OfClient(client.name()));
     }
 
-    /// All that the card says.
+    /// The tooltip with all texts of the card.
     private String plainTip() {
         List<String> lines = new ArrayList<>();
         lines.add(say("client id %s", client.name()));

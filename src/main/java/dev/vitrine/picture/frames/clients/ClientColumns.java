@@ -46,16 +46,18 @@ import java.util.stream.Stream;
 public final class ClientColumns {
     private static final double GAP_MIN = ColumnPlaces.GAP_MIN;
 
-    /// On a narrow stage cards stand side by side while each has this width, and a single one has
-    /// at most the other.
+    /// The minimum width of cards that stand side by side on a narrow stage. The next constant is
+    /// the maximum width of a single card.
     private static final double BAND_CARD_MIN = 140;
 
     private static final double BAND_CARD_MAX = 300;
 
-    /// The line below the columns is empty in a lesson.
+    /// How far the last card may reach below its column. The line below the columns is empty in a
+    /// lesson.
     private static final double OVERHANG = 20;
 
-    /// What the columns keep free above the note on requests, which comes with the internals.
+    /// The space that the columns keep free above the note on requests, while the internals are
+    /// shown.
     private static final double NOTE_SPACING = 8;
 
     private final DrawingBuilder drawing;
@@ -73,7 +75,7 @@ public final class ClientColumns {
         ENDED_AND_USES_THE_SUBJECT,
         RUNS,
         RUNS_AND_USES_THE_SUBJECT,
-        /// It is selected or pointed at, or the student is to start it.
+        /// The item is selected or pointed at, or the student is to start it.
         IS_THE_SUBJECT
     }
 
@@ -98,7 +100,7 @@ public final class ClientColumns {
                         TurnControl.of(options, scene.snapshot()));
     }
 
-    /// @return where the cards are
+    /// @return the bounds of the cards
     public ClientPlaces draw(Box producers, Box consumers) {
         drawProducers(producers, options.showsInternals(), List.of());
         if (scene.isNarrow()) {
@@ -122,7 +124,7 @@ public final class ClientColumns {
         band(band, produces).forEach((item, box) -> item.draw(drawing, box, highlight, places));
     }
 
-    /// The items side by side, in as many lines as they need.
+    /// Lays out the items of a narrow stage side by side, in as many lines as they need.
     private Map<ColumnItem, Box> band(Box band, boolean produces) {
         List<StageClient> clients = produces ? StageClient.left(scene) : StageClient.right(scene);
         DoubleFunction<List<ColumnItem>> items =
@@ -164,7 +166,7 @@ public final class ClientColumns {
         return boxes;
     }
 
-    /// A database stays below its client.
+    /// Groups the items into vertical stacks, so that a database stays below its client.
     private static List<List<ColumnItem>> stacks(List<ColumnItem> items) {
         List<List<ColumnItem>> stacks = new ArrayList<>();
         for (ColumnItem item : items) {
@@ -176,8 +178,8 @@ public final class ClientColumns {
         return stacks;
     }
 
-    /// Asks the placer for what the rules say about the clients that have cards. It stands outside
-    /// of the cards.
+    /// Hands the rules' notes for each client with a card to the placer. Reserves the cards, so
+    /// that the notes stand outside them.
     public void addNotes(Placer placer, Function<ClientView, List<Note>> rules) {
         eachCard((client, view, card) -> {
             placer.taken().reserve(card.inset(ClientPlaces.EDGE + 1));
@@ -223,7 +225,7 @@ public final class ClientColumns {
 
     /// @param isBrief whether the cards have only the notes that a text refers to, and stay in
     ///   their column
-    /// @param visitors they are left to [#drawVisitors]
+    /// @param visitors the clients to skip, because [#drawVisitors] draws them
     public ClientPlaces drawProducers(Box whole, boolean isBrief, List<StageClient> visitors) {
         Box left = column(whole);
         if (scene.isNarrow()) {
@@ -234,10 +236,10 @@ public final class ClientColumns {
         return places;
     }
 
-    /// Draws cards into the room that the producers have left, from the bottom up. A selected one
-    /// comes first, and then the newest.
+    /// Draws cards into the space below the producers, from the bottom up. A selected client comes
+    /// first, and then the newest.
     ///
-    /// @return those without room
+    /// @return the clients that do not fit
     public List<StageClient> drawVisitors(Box whole, List<StageClient> visitors) {
         double top =
                 scene.left().stream()
@@ -273,7 +275,8 @@ public final class ClientColumns {
         return new Box(whole.x(), whole.y(), whole.width(), height);
     }
 
-    /// The notes go first, and then details. Results go only for the cards that a step is about.
+    /// The producers' items at the highest detail that fits. Notes are dropped first, then details.
+    /// Results are dropped only to fit the cards that the step is about.
     private List<ColumnItem> producers(Box column, boolean isBrief, List<StageClient> visitors) {
         List<StageClient> clients =
                 StageClient.left(scene).stream().filter(each -> !visitors.contains(each)).toList();
@@ -304,7 +307,8 @@ public final class ClientColumns {
         return items;
     }
 
-    /// Empty groups are left out before running ones lose details.
+    /// The consumers' items at the highest detail that fits. Empty groups are left out before
+    /// running ones lose details.
     private List<ColumnItem> consumers(Box column) {
         List<StageClient> clients = StageClient.right(scene);
         List<ClientDetail> details = ClientDetail.allowedBy(options);
@@ -332,7 +336,8 @@ public final class ClientColumns {
         return item instanceof GroupFrame frame && !runs(frame);
     }
 
-    /// A member that was killed counts until its session ends.
+    /// Whether a group has a running client or a member. A killed member counts until its session
+    /// ends.
     private static boolean runs(GroupFrame frame) {
         return frame.clients().stream().anyMatch(each -> each.isHere() || each.member() != null);
     }
@@ -363,8 +368,8 @@ public final class ClientColumns {
         return items;
     }
 
-    /// With the internals a frame stands for a group that a coordinator has, and a count for its
-    /// members.
+    /// Whether a client is drawn in its group's frame. While the internals are shown, a frame needs
+    /// a group that a coordinator knows, and a frame that only counts takes only members.
     private boolean isInFrame(StageClient client, ClientDetail detail) {
         if (options.showsInternals()) {
             return detail.countsMembers() ? client.member() != null : client.group() != null;
@@ -400,7 +405,8 @@ public final class ClientColumns {
                 perLine);
     }
 
-    /// Adds the places of the clients that the step will start, or says that a column is empty.
+    /// Adds the outlines of the clients that the step will start, or a placeholder for an empty
+    /// column.
     private void addOutlines(List<ColumnItem> items, boolean produces) {
         items.addAll(ClientOutline.of(scene, summary.controls(), produces));
         if (items.isEmpty() && options.showsInternals()) {
@@ -461,8 +467,9 @@ public final class ClientColumns {
         }
     }
 
-    /// A card that outgrows its room loses details if it fits then. A producer keeps its results. A
-    /// consumer that the step is about keeps its partitions, if it has some and has no button.
+    /// The card at the highest lower detail that fits into `room`; unchanged if it fits already or
+    /// no detail fits. A producer keeps its results. A consumer that the step is about keeps its
+    /// partitions, if it has any and has no button.
     private ClientCard fitted(ClientCard card, double room) {
         if (card.height() <= room) {
             return card;
@@ -485,7 +492,8 @@ public final class ClientColumns {
                 .orElse(card);
     }
 
-    /// The room that a consumer has left at full detail is for the records that it received.
+    /// Fills the spare height of a consumer's card at full detail with the records that it
+    /// received.
     private ClientCard withRecords(ClientCard card, double spare) {
         int records = (int) ((spare - ConsumerSummary.LIST_SPACING) / CardPart.Line.HEIGHT);
         return card.client().kind() == StageClient.Kind.CONSUMER
@@ -495,7 +503,8 @@ public final class ClientColumns {
                 : card;
     }
 
-    /// Counts the clients and groups that have no room. In free play it is a button for their list.
+    /// Draws the count of the clients and groups that do not fit. In free play the count is a
+    /// button for their list.
     public static void more(
             DrawingBuilder drawing,
             StageScene scene,
@@ -531,7 +540,7 @@ public final class ClientColumns {
         };
     }
 
-    /// Leaves out items until the rest fits or only one is left: those of the lowest rank first,
+    /// Leaves out items until the rest fits or only one is left. Items of the lowest rank go first,
     /// and among them the last.
     private List<ColumnItem> fitting(List<ColumnItem> items, double room) {
         double needed = needed(items);

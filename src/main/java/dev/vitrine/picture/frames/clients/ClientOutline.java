@@ -25,11 +25,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// The place of a client that the current step will start. Texts can refer to it.
+/// A dashed placeholder for a client that the current step will start. Texts can refer to it.
 ///
 /// @param about the client, and its group if that does not exist yet
-/// @param start the control that starts it, and all of the outline is its button; null for none
-/// @param name what the stage calls it
+/// @param start the control that starts the client, with the whole outline as its button; null for
+///   none
+/// @param name the client's display name on the stage
 public record ClientOutline(
         String client,
         String name,

@@ -30,38 +30,38 @@ import dev.vitrine.picture.signs.Note;
 
 import org.jspecify.annotations.Nullable;
 
-/// What a client is doing, as a word in a pill beside its name.
+/// The state of a client, shown in a pill beside its name.
 public enum ClientState {
     /// A member with partitions, whether or not records wait there.
     WORKING(english("active"), Colour.GOOD_TEXT, false),
-    /// It needs time for each record, and records are left.
+    /// The consumer needs processing time for each record, and records are left.
     BUSY(english("busy"), Colour.GOOD_TEXT, false),
     /// A member without partitions.
     IDLE(english("idle"), Colour.WARNING_TEXT, false),
-    /// It was told to pause, or it has given up its partitions for a rebalance.
+    /// The client was told to pause, or has given up its partitions for a rebalance.
     PAUSED(english("paused"), Colour.WARNING_TEXT, true),
     /// A broker refuses the records of a producer.
     REFUSED(english("refused"), Colour.DANGER_TEXT, true),
-    /// Its records got an error, but they may be stored.
+    /// A producer's records got an error, but they may be stored.
     UNCONFIRMED(english("not confirmed"), Colour.WARNING_TEXT, true),
     /// A producer waits in `send()`, because no broker tells it about its topic.
     BLOCKED(english("blocked"), Colour.WARNING_TEXT, true),
-    /// A static member that has stopped. Its group keeps its place.
+    /// A static member that has stopped. Its group keeps its membership.
     AWAY(english("away"), Colour.WARNING_TEXT, true),
     LEFT(english("left"), Colour.MUTED, false),
-    /// It has stopped, and no group is shown that it could have left.
+    /// The client has stopped, and no group is shown that it could have left.
     CLOSED(english("closed"), Colour.MUTED, false),
     /// A client from outside has lost its connections by a fault, and may still run.
     NOT_CONNECTED(english("not connected"), Colour.MUTED, false),
-    /// A client from outside has closed its connections. Nobody knows how it ended.
+    /// A client from outside has closed its connections, for an unknown reason.
     GONE(english("gone"), Colour.MUTED, false),
 
     CRASHED(english("crashed"), Colour.DANGER_TEXT, true),
-    /// It still runs, but it is no member any more.
+    /// The consumer still runs, but is no longer a member of its group.
     THROWN_OUT(english("thrown out"), Colour.DANGER_TEXT, true),
     /// A newer producer has its `transactional.id`.
     FENCED(english("fenced"), Colour.DANGER_TEXT, true),
-    /// It ended with an exception.
+    /// The client ended with an exception.
     FAILED(english("failed"), Colour.DANGER_TEXT, true);
 
     private static final String COMMIT = "commit";
@@ -76,7 +76,7 @@ public enum ClientState {
         this.isFilled = isFilled;
     }
 
-    /// @return null for a client that runs and has nothing to tell
+    /// @return null for a running client whose state needs no pill
     public static @Nullable ClientState of(
             StageClient client, StageScene scene, RecordContents contents) {
         ClientView view = client.view();
@@ -96,7 +96,8 @@ public enum ClientState {
         if (scene.snapshot().isPaused(view)) {
             return PAUSED;
         }
-        // The card of a lesson says that in a sentence.
+        // In a lesson, the producer's card says its state in a sentence, unless a text refers to
+        // the pill.
         if (client.kind() == StageClient.Kind.PRODUCER
                 && (!scene.options().isLesson()
                         || scene.refersTo(Sign.STATE, new Subject.OfClient(view.name())))) {
@@ -122,7 +123,7 @@ public enum ClientState {
                 && client.lags().stream().anyMatch(lag -> hasWork(view, lag, scene, contents))) {
             return BUSY;
         }
-        // The word only tells it from other members.
+        // The pill `active` serves only to distinguish the member from other members.
         return group.members().size() > 1 ? WORKING : null;
     }
 
@@ -178,7 +179,7 @@ public enum ClientState {
         return log.afterMarkers(Math.max(next, log.logStartOffset())) < lag.highWatermark();
     }
 
-    /// How a client looks as a whole: by its own state, or by the troubles that name it.
+    /// The overall look of a client: the worse of its own state and the troubles that name it.
     public static PartState look(
             @Nullable ClientState state, StageClient client, StageScene scene) {
         PartState own =

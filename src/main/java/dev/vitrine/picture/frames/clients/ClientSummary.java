@@ -41,24 +41,24 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/// Makes the card of a client from the snapshot. [ProducerSummary], [ConsumerSummary] and
-/// [OutsideSummary] have what only one kind of client says.
+/// Builds the card of a client from the snapshot. [ProducerSummary], [ConsumerSummary] and
+/// [OutsideSummary] supply the parts that are specific to one kind of client.
 ///
-/// @param controls those of the student's turn
+/// @param controls the controls of the student's turn
 public record ClientSummary(
         DrawingBuilder drawing,
         StageScene scene,
         ReceivedRecords received,
         RecordContents contents,
         List<TurnControl> controls) {
-    /// Below a name tag.
+    /// The space below a name tag.
     private static final double TAG_SPACING = 3;
 
-    /// On a card of this width no sentence breaks.
+    /// A card width at which no sentence wraps.
     static final double ONE_LINE = 600;
 
-    /// @param records how many of the records that it received the card may list. Above 0 a
-    ///   producer has room for its note
+    /// @param records the maximum number of received records that the card lists. For a producer, a
+    ///   value above 0 allows its note
     /// @param cardWidth of the whole card
     ClientCard card(StageClient client, ClientDetail detail, int records, double cardWidth) {
         ClientView view = client.view();
@@ -120,7 +120,7 @@ public record ClientSummary(
         }
     }
 
-    /// What each kind of client has: its settings, its user and its fixed id.
+    /// Adds the parts that all kinds of client have: the settings, the user and the fixed id.
     private void addHead(Content card) {
         StageClient client = card.client;
         ClientView view = client.view();
@@ -152,7 +152,7 @@ public record ClientSummary(
         }
     }
 
-    /// @return the texts for the place beside its name
+    /// Adds the parts of a consumer, and returns the texts for the space beside its name.
     private List<String> addConsumer(Content card, ConsumerSummary consumer) {
         StageClient client = card.client;
         List<String> asides = consumer.asides(card.detail);
@@ -179,7 +179,8 @@ public record ClientSummary(
         return asides;
     }
 
-    /// What a consumer has received: its table, and one of three lists.
+    /// Adds the records that a consumer has received: its table, and at most one list (changed log,
+    /// reading order or newest records).
     private void addReceived(Content card, ConsumerSummary consumer) {
         StageClient client = card.client;
         List<CardPart> table = consumer.table(drawing, contents, received, card.width);
@@ -247,7 +248,8 @@ public record ClientSummary(
         card.extras.addAll(asked);
     }
 
-    /// What the card of a member has below its name, for a frame that shows its partitions as rows.
+    /// The parts below the name on a member's card, for a frame that shows the member's partitions
+    /// as rows.
     public List<CardPart> parts(StageClient member, double cardWidth) {
         ClientCard card = card(member, ClientDetail.NAME, 0, cardWidth);
         List<CardPart> parts = new ArrayList<>(card.parts());
@@ -258,7 +260,7 @@ public record ClientSummary(
         return parts;
     }
 
-    /// The signs among its parts, each in one line.
+    /// The signs among the parts of a member's card, each as a one-line note.
     public List<Note> notes(StageClient member) {
         ClientCard card = card(member, ClientDetail.SHORT, 0, ONE_LINE);
         return Stream.of(
@@ -301,7 +303,8 @@ public record ClientSummary(
         return parts;
     }
 
-    /// What the card says about the writing. A text that refers to the producer means these words.
+    /// The note on a consumer's card about the records that its own producer has written. A text
+    /// that refers to the producer points at this note.
     private List<CardPart> written(ClientView writer, Colour colour, double width) {
         Produced totals = Objects.requireNonNullElse(writer.produced(), Produced.NOTHING);
         String text = say("has written %s to %s", grouped(totals.acknowledged()), writer.topic());
@@ -350,8 +353,9 @@ public record ClientSummary(
         return badges;
     }
 
-    /// A member needs the room for its partitions, and a producer of the app for its results. An
-    /// outside client has the line while there is nothing else to say, or for an unusual end.
+    /// Whether the card has a settings line. A member needs the space for its partitions, and a
+    /// producer of the app for its results. An outside client has the line until it reads or
+    /// writes, or after an unusual end.
     private static boolean hasSettingsLine(StageClient client, ClientDetail detail) {
         ClientView view = client.view();
         if (view != null && !view.inApp() && !(view.writes().isEmpty() && view.reads().isEmpty())) {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.function.BiFunction;
 
-/// What has a place of its own in a column of clients.
+/// An item with its own position in a column of clients, such as a card or a group's frame.
 public sealed interface ColumnItem
         permits ClientCard,
                 GroupFrame,
@@ -30,24 +30,25 @@ public sealed interface ColumnItem
                 ColumnItem.Empty {
     double height();
 
-    /// For each part that has a place of its own, the least distance to the next one or to the end.
+    /// For each separately positioned part, the minimum distance from its top to the next part or
+    /// to the item's end.
     default List<Double> heights() {
         return List.of(height());
     }
 
-    /// The same with other cards.
+    /// A copy of the item with its cards replaced.
     ///
-    /// @param change gets the index of a part, and its card
+    /// @param change gets the index of a part and its card, and returns the new card
     default ColumnItem withCards(BiFunction<Integer, ClientCard, ClientCard> change) {
         return this;
     }
 
-    /// @param places learns where its cards are
+    /// @param places collects the bounds of the item's cards
     void draw(DrawingBuilder drawing, Box box, Highlight highlight, ClientPlaces places);
 
-    /// Draws it in a column.
+    /// Draws the item in a column.
     ///
-    /// @param tops of its parts
+    /// @param tops the y of each of its parts
     default void draw(
             DrawingBuilder drawing,
             Box column,
@@ -61,9 +62,9 @@ public sealed interface ColumnItem
                 places);
     }
 
-    /// Says that a column is empty.
+    /// The placeholder of an empty column.
     ///
-    /// @param button what a click asks for; null if the stage takes no clicks
+    /// @param button the command for a click; null if the stage takes no clicks
     record Empty(String words, @Nullable StageButton button) implements ColumnItem {
         private static final double HEIGHT = 48;
 

@@ -11,14 +11,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
 
-/// Where the cards and the heads of frames stand in a column of clients. The places follow from the
-/// room that the chapter keeps for each, and not from its present height. So a card can come, grow
-/// and go, and no other moves. Only a card that outgrows its room pushes its neighbours.
+/// Computes the vertical positions of the cards and frame heads in a column of clients. The
+/// positions follow from the height that the chapter reserves for each, not from its current
+/// height. So a card can appear, grow and disappear without moving the others. Only a card that
+/// outgrows its reserved height pushes its neighbours.
 final class ColumnPlaces {
     static final double GAP_MIN = 14;
     private static final double GAP_FOR_NOTES = 24;
 
-    /// The height of a card with a few lines, and the most that its place has.
+    /// The height of a card with a few lines. The next constant is the maximum pitch at which cards
+    /// are spread over the column.
     private static final double USUAL_CARD = 94;
 
     private static final double PLACE_MAX = 200;
@@ -26,13 +28,13 @@ final class ColumnPlaces {
     /// A part of an item, by their indexes: see [ColumnItem#heights].
     record PartIndex(int item, int part) {}
 
-    /// The room for a card or a head.
+    /// The height reserved for a card or a frame head.
     ///
-    /// @param key null while it is not there
-    /// @param least its height with the least detail
-    /// @param details what all details add to that
-    /// @param added the most that a step adds
-    /// @param wish what it would use of room that is left
+    /// @param key null while the part is not on the stage
+    /// @param least the height with the least detail
+    /// @param details the height that all details add
+    /// @param added the largest height that a step adds
+    /// @param wish the extra height that the part would use if space is left
     record Room(
             @Nullable PartIndex key,
             double least,
@@ -41,9 +43,9 @@ final class ColumnPlaces {
             double wish,
             double gapAfter) {}
 
-    /// The rooms of a frame, or that of a single card.
+    /// The reserved heights of a frame, or that of a single card.
     ///
-    /// @param cards how many of them are for cards
+    /// @param cards how many of the `rooms` are for cards
     record Stack(List<Room> rooms, int cards) {}
 
     private final Box column;
@@ -61,7 +63,8 @@ final class ColumnPlaces {
         int between = Math.max(0, stacks.size() - 1);
         double free = column.height() - sum(rooms, Room::gapAfter) - between * GAP_MIN;
         double[] kept = new double[rooms.size()];
-        // In a column that is too low the cards can lose details, but not what a step adds.
+        // In a column that is too low, the cards lose details before they lose the parts that a
+        // step adds.
         free = share(free, rooms, Room::least, kept);
         free = share(free, rooms, Room::added, kept);
         free = share(free, rooms, Room::details, kept);
@@ -95,9 +98,10 @@ final class ColumnPlaces {
         return rooms.stream().mapToDouble(height).sum();
     }
 
-    /// Gives each room the same share of what it wants.
+    /// Distributes the free height: adds the same fraction of its wanted height to each entry of
+    /// `kept`.
     ///
-    /// @return what is left
+    /// @return the height that is still free
     private static double share(
             double free, List<Room> rooms, ToDoubleFunction<Room> wants, double[] kept) {
         double wanted = sum(rooms, wants);
@@ -110,7 +114,8 @@ final class ColumnPlaces {
         return Math.max(0, free - given);
     }
 
-    /// Moves each part down until the one above has room, and up again where the column ends.
+    /// Moves each part down until it clears the part above, and up again where it passes the
+    /// column's bottom.
     private void push(double[] at, double[] pitches, double bottom) {
         double free = column.y();
         for (int i = 0; i < at.length; i++) {
@@ -124,7 +129,7 @@ final class ColumnPlaces {
         }
     }
 
-    /// How many pixels a part has too many for its room.
+    /// By how many pixels a part exceeds its reserved height; negative if height is left.
     double excess(List<ColumnItem> items, PartIndex key) {
         List<Double> heights = items.get(key.item).heights();
         boolean endsItem = key.part + 1 == heights.size();
@@ -146,10 +151,10 @@ final class ColumnPlaces {
         return top + heights.get(key.part) - end;
     }
 
-    /// @param spare how much it can grow without moving another
+    /// @param spare how much the part can grow without moving another
     record Place(double top, double spare) {}
 
-    /// For each item the places of its parts, at their present heights.
+    /// For each item the positions of its parts, at their current heights.
     List<List<Place>> of(List<ColumnItem> items) {
         List<PartIndex> keys = new ArrayList<>();
         List<Double> needed = new ArrayList<>();

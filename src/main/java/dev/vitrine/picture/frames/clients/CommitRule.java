@@ -58,7 +58,7 @@ record CommitRule(DrawingBuilder drawing, StageScene scene, StageClient consumer
                                 : words(view, CommitRule::fewWords)));
     }
 
-    /// Empty if the rule is not known.
+    /// The text for the consumer's commit rule; empty if the rule is not known.
     private static String words(ClientView view, Function<Commit, String> form) {
         if (new ShownConsumer(view.settings()).commitsInTransactions()) {
             return say("Its offset is part of the transaction.");

@@ -44,23 +44,26 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Says what a consumer reads, and what it has received.
+/// Builds the consumer's parts of a card: its partitions, its read count and the records that it
+/// has received.
 public record ConsumerSummary(StageScene scene, StageClient consumer, @Nullable ClientState state) {
-    /// Above the list of records.
+    /// The space above the list of records.
     static final double LIST_SPACING = 4;
 
-    /// The longest list of received records.
+    /// The maximum number of received records in the list.
     static final int RECEIVED_MAX = 5;
 
-    /// A part of the records needs a heading and two of them. Less would read as all of them.
+    /// The minimum lines of a partial list: a heading and two records. A shorter list would look
+    /// complete.
     private static final int PART_LINES_MIN = 3;
 
-    /// How much it has read, and its partitions, as far as the detail allows.
+    /// The consumer's read count and partitions, as far as the detail allows.
     List<CardPart> parts(DrawingBuilder drawing, ClientDetail detail, double width) {
         List<CardPart> parts = new ArrayList<>();
         List<String> read = detail == ClientDetail.FULL ? hasRead() : List.of();
         if (!read.isEmpty()) {
-            // At a high rate the numbers change their width in every frame, and so would a break.
+            // At a high rate the numbers change their width in every frame, so a line break would
+            // jump.
             parts.addAll(
                     scene.options().showsInternals()
                             ? List.of(
@@ -77,7 +80,8 @@ public record ConsumerSummary(StageScene scene, StageClient consumer, @Nullable 
         return parts;
     }
 
-    /// Why it began where it did, why it failed, and how it got its place.
+    /// The notes on why the consumer started at its offset, why it failed, and how it got its
+    /// membership.
     List<CardPart> notes(DrawingBuilder drawing, ClientDetail detail, double width) {
         ClientView view = consumer.view();
         if (view == null || scene.options().showsInternals()) {
@@ -91,7 +95,7 @@ public record ConsumerSummary(StageScene scene, StageClient consumer, @Nullable 
         return notes;
     }
 
-    /// The table of its last values, if a text refers to it.
+    /// The table of the consumer's last values, if a text refers to it.
     List<CardPart> table(
             DrawingBuilder drawing, RecordContents contents, ReceivedRecords source, double width) {
         ClientView view = consumer.view();
@@ -101,7 +105,7 @@ public record ConsumerSummary(StageScene scene, StageClient consumer, @Nullable 
                         .parts(source);
     }
 
-    /// Whether it lost its place in the group while it ran, and has joined again.
+    /// Whether the consumer lost its membership while it ran, and has joined again.
     private boolean isBack() {
         StageOptions options = scene.options();
         return !options.showsInternals()
@@ -111,7 +115,8 @@ public record ConsumerSummary(StageScene scene, StageClient consumer, @Nullable 
                 && new Membership(consumer).hasLeft();
     }
 
-    /// The texts for the place beside its name. They stand in for parts that have no room.
+    /// The texts for the space beside the consumer's name, longest first. They replace parts that
+    /// the detail leaves out.
     public List<String> asides(ClientDetail detail) {
         MemberView member = consumer.member();
         if (detail == ClientDetail.FULL) {
@@ -131,7 +136,8 @@ public record ConsumerSummary(StageScene scene, StageClient consumer, @Nullable 
         return List.of(owns + " · " + lag, owns, lag);
     }
 
-    /// Its partitions, or why it has none. A member that has stopped keeps them until it has left.
+    /// The consumer's partitions, or the reason why it has none. A member that has stopped keeps
+    /// them until it has left.
     private List<CardPart> assignment(DrawingBuilder drawing, double width) {
         StageOptions options = scene.options();
         GroupView group = consumer.group();
@@ -141,7 +147,7 @@ public record ConsumerSummary(StageScene scene, StageClient consumer, @Nullable 
         Membership membership = new Membership(consumer);
         boolean hasNames = options.explains(Term.PARTITION);
         if (consumer.member() == null) {
-            // Who had what matters only while others go on.
+            // A former member's partitions matter only while the group has other members.
             boolean tells = hasNames && !options.showsInternals() && !group.members().isEmpty();
             List<TopicPartition> had = tells ? membership.had() : List.of();
             return had.isEmpty() ? List.of() : named(drawing, english("had %s"), had, width);
@@ -190,7 +196,7 @@ public record ConsumerSummary(StageScene scene, StageClient consumer, @Nullable 
         return List.of(CardPart.Line.firstThatFits(drawing, texts, Colour.MUTED, width));
     }
 
-    /// The newest records that it received, as lines.
+    /// The newest records that the consumer received, one per line.
     List<CardPart> received(ReceivedRecords source, int recordsMax) {
         Consumed consumed = consumed();
         boolean hasTopic =
@@ -228,7 +234,8 @@ public record ConsumerSummary(StageScene scene, StageClient consumer, @Nullable 
         return lines;
     }
 
-    /// The names of the newest records that it received, in one line, the longest form first.
+    /// The names of the newest records that the consumer received, as one line in several forms,
+    /// longest first.
     public List<String> lastRead(ReceivedRecords source, RecordContents contents) {
         Consumed consumed = consumed();
         List<String> names =
@@ -255,7 +262,9 @@ public record ConsumerSummary(StageScene scene, StageClient consumer, @Nullable 
                         .toList();
     }
 
-    /// A still picture leaves out the order across partitions, which differs between runs.
+    /// One line with the names of all records that the consumer read, by partition; empty unless
+    /// all `count` are known. A still picture omits the order across partitions, which differs
+    /// between runs.
     private List<String> allRead(RecordContents contents, long count) {
         List<String> names = new ArrayList<>();
         for (PartitionView partition : scene.partitions()) {
@@ -276,7 +285,8 @@ public record ConsumerSummary(StageScene scene, StageClient consumer, @Nullable 
                 : List.of();
     }
 
-    /// Where members share partitions, the marks in the logs show who has read what.
+    /// Whether the consumer is in a share group, or in a group with several members and partitions.
+    /// The marks in the logs then show which member has read which record.
     boolean isOneOfMany() {
         GroupView group = consumer.group();
         return group != null
@@ -310,8 +320,9 @@ public record ConsumerSummary(StageScene scene, StageClient consumer, @Nullable 
         return view == null ? null : view.consumed();
     }
 
-    /// How many records it has read, as a sentence and as numbers only. A consumer that reads alone
-    /// also says of how many. For an external one these are the records that the brokers sent.
+    /// The number of records that the consumer has read, as a sentence and as numbers only. A
+    /// consumer that reads alone also shows the total. For an external consumer the count is of the
+    /// records that the brokers sent.
     private List<String> hasRead() {
         ClientView view = consumer.view();
         if (view == null) {
@@ -327,7 +338,7 @@ public record ConsumerSummary(StageScene scene, StageClient consumer, @Nullable 
         if (scene.options().isLesson()) {
             return hasReadInLesson(view, read);
         }
-        // Each read counts here, as in the inspector.
+        // Repeated reads count here too, as in the inspector.
         return consumer.isShared()
                 ? hasDone(read)
                 : count(consumed == null ? 0 : consumed.consumed());
@@ -344,7 +355,7 @@ public record ConsumerSummary(StageScene scene, StageClient consumer, @Nullable 
                 : List.of(sentence);
     }
 
-    /// @param read without the records that it has read again
+    /// @param read the number of records read, without duplicates
     private List<String> hasReadInLesson(ClientView view, long read) {
         GroupView group = consumer.group();
         if (consumer.isShared()) {
@@ -371,8 +382,8 @@ public record ConsumerSummary(StageScene scene, StageClient consumer, @Nullable 
                 say("%s of %s", number, all));
     }
 
-    /// Whether the records that it has not read are done: an earlier member of its group has read
-    /// them, or they are dead letters. Then "14 of 24" would look like lag.
+    /// Whether the records that the consumer has not read are done: an earlier member of its group
+    /// has read them, or they are dead letters. Then "14 of 24" would look like lag.
     private boolean isRestDone(ClientView view) {
         GroupView group = consumer.group();
         if (group == null || group.totalLag() != 0 || isAboutWork(view)) {
@@ -398,7 +409,8 @@ public record ConsumerSummary(StageScene scene, StageClient consumer, @Nullable 
                                 .equals(view.settings().get(ChangeableSetting.COMMIT)));
     }
 
-    /// The records of its topics that consumers can read: those before the high watermarks.
+    /// The number of readable records in the consumer's topics: those below the high watermarks,
+    /// without transaction markers.
     private long stored() {
         long records = 0;
         for (TopicView topic : scene.snapshot().topics()) {

@@ -37,10 +37,10 @@ record DatabaseBox(StageClient client, List<CardPart> parts) implements ColumnIt
     private static final double SPACING = 5;
     private static final double RADIUS = 4;
 
-    /// The rows of all its tables together.
+    /// The maximum number of rows shown, for all tables together.
     private static final int ROWS_MAX = 6;
 
-    /// With one table of four rows.
+    /// The height with one table of four rows.
     static final double USUAL_HEIGHT =
             2 * PADDING + 2 * CardPart.Line.HEIGHT + SPACING + 4 * Row.HEIGHT;
 
@@ -138,7 +138,8 @@ record DatabaseBox(StageClient client, List<CardPart> parts) implements ColumnIt
                 SignMeaning.of(Sign.DATABASE, Colour.TEXT, new Subject.OfClient(client.name())));
     }
 
-    /// The card of its client, or the frame that has it.
+    /// The bounds of the client's card, or of its group's frame if that ends lower; null if neither
+    /// is drawn.
     private @Nullable Box above(ClientPlaces places) {
         if (client.kind() != StageClient.Kind.CONSUMER) {
             return places.left(client.name());
@@ -149,7 +150,7 @@ record DatabaseBox(StageClient client, List<CardPart> parts) implements ColumnIt
                 .orElse(null);
     }
 
-    /// A row in a frame, with a word about it at the right.
+    /// A framed table row, with a remark at the right.
     private record Row(String key, String value, String remark, Colour colour) implements CardPart {
 
         static final double HEIGHT = 21;

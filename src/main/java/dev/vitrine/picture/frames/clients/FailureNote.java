@@ -52,7 +52,8 @@ record FailureNote(NoteOnCard note, StageClient consumer) {
                 : List.of();
     }
 
-    /// Names the partition if the whole group has failed, and only one of its partitions has a lag.
+    /// The reason with the partition's name, if all consumers of the group failed to process a
+    /// record and only one partition has a lag; otherwise empty.
     private Optional<String> inTurn() {
         GroupView group = consumer.group();
         if (group == null || group.lags().size() < 2) {

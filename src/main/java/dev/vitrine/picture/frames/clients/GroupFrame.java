@@ -26,9 +26,9 @@ import java.util.stream.Stream;
 ///
 /// @param lines below the group's name
 /// @param foot the lines below the cards
-/// @param cards of its clients; none where its members are only counted
+/// @param cards of its clients; empty if the members are only counted
 /// @param perLine how many cards stand side by side
-/// @param former the cards of those that are no members any more; they are below the frame
+/// @param former the cards of former members, which stand below the frame
 record GroupFrame(
         GroupHead head,
         List<CardPart> lines,
@@ -38,7 +38,7 @@ record GroupFrame(
         List<ClientCard> former,
         int perLine)
         implements ColumnItem {
-    /// Around the cards.
+    /// The padding around the cards.
     static final double PADDING = 8;
 
     private static final double RADIUS = 14;
@@ -72,7 +72,7 @@ record GroupFrame(
         return headHeight() + (cards.isEmpty() ? 0 : all + PADDING) + CardPart.heightOf(foot);
     }
 
-    /// With a gap after each line.
+    /// The height of the cards, `perLine` in each line, including a gap after each line.
     private double height(List<ClientCard> some, double gap) {
         return some.stream()
                 .gather(Gatherers.windowFixed(perLine))
@@ -89,12 +89,12 @@ record GroupFrame(
         return HEAD + CardPart.heightOf(lines);
     }
 
-    /// From the top down.
+    /// The cards of the members and then of the former members, from top to bottom.
     List<ClientCard> allCards() {
         return Stream.concat(cards.stream(), former.stream()).toList();
     }
 
-    /// The head and the cards. The foot counts to what is above it.
+    /// The heights of the head and of each card. The foot is added to the part above it.
     @Override
     public List<Double> heights() {
         List<Double> parts = new ArrayList<>(List.of(headHeight()));
@@ -157,7 +157,7 @@ record GroupFrame(
         List<Box> boxes = new ArrayList<>();
         for (int i = 0; i < all.size(); i++) {
             int place = (i < cards.size() ? i : i - cards.size()) % perLine;
-            // A member fills its room, so that the frame has no holes.
+            // A member's card fills its reserved height, so that the frame has no holes.
             double room =
                     i + 1 < cards.size() && perLine == 1
                             ? tops.get(i + 2) - tops.get(i + 1) - gap()
@@ -211,7 +211,8 @@ record GroupFrame(
         }
     }
 
-    /// In a lesson the selection is no news, so the frame keeps the group's colour.
+    /// The frame's outline. In a lesson a selected frame keeps the group's colour instead of the
+    /// accent colour.
     private Shape plate(Box box, boolean selected) {
         if (head.showsRebalance()) {
             return new Shape.Plate(
@@ -230,7 +231,7 @@ record GroupFrame(
                 : Paint.of(Colour.STAGE);
     }
 
-    /// @return the place of the last line
+    /// Draws the group's name, badges and lines, and returns the bounds of the last line.
     private Box drawHead(DrawingBuilder drawing, Box box) {
         Paint ground = ground();
         TextStyle style = TextStyle.STRONG;

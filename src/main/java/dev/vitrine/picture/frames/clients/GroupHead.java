@@ -37,10 +37,11 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Says what is explained about a group, for the head and the foot of its frame.
+/// Builds the badges and lines in the head and the foot of a group's frame, as far as their terms
+/// are explained.
 ///
-/// @param group null while no coordinator knows it
-/// @param colour its colour
+/// @param group null while no coordinator knows the group
+/// @param colour the group's colour
 public record GroupHead(String name, @Nullable GroupView group, Colour colour, StageScene scene) {
     StageOptions options() {
         return scene.options();
@@ -54,7 +55,8 @@ public record GroupHead(String name, @Nullable GroupView group, Colour colour, S
                 && !options().showsInternals();
     }
 
-    /// Its state. Without the internals only a rebalance is worth a word.
+    /// The badge with the group's state. Without the internals, only a rebalance or a missing
+    /// coordinator gets a badge.
     List<CardBadge> badges() {
         Optional<Note> missing = rule().flatMap(GroupRule::withoutCoordinator);
         if (missing.isPresent()) {
@@ -82,8 +84,8 @@ public record GroupHead(String name, @Nullable GroupView group, Colour colour, S
         return List.of(new CardBadge(word, TextStyle.SMALL_STRONG, colour, paint));
     }
 
-    /// The lines below its name. With the internals their number does not depend on the group's
-    /// state. Where members are counted, the last line does that.
+    /// The lines below the group's name. With the internals, their number does not depend on the
+    /// group's state. If members are only counted, the last line has the count.
     List<CardPart> lines(DrawingBuilder drawing, ClientDetail detail, double width) {
         if (group == null || !options().showsInternals()) {
             boolean hasLine = scene.shows(Sign.GENERATION) || scene.shows(Sign.LAG);
@@ -110,7 +112,7 @@ public record GroupHead(String name, @Nullable GroupView group, Colour colour, S
         return lines;
     }
 
-    /// The lines that come and go. They stand below the cards, so that these stay where they are.
+    /// The lines that come and go. They stand below the cards, so that the cards do not move.
     List<CardPart> foot(DrawingBuilder drawing, double width) {
         List<CardPart> lines = new ArrayList<>();
         if (group == null || !options().showsInternals()) {
@@ -121,7 +123,7 @@ public record GroupHead(String name, @Nullable GroupView group, Colour colour, S
         return lines;
     }
 
-    /// The height of the line that a lesson keeps below the name; 0 if it has none.
+    /// The height of the line that a lesson reserves below the name; 0 if it has none.
     static double lineHeight(StageScene scene) {
         if (scene.willShow(Sign.GENERATION)) {
             return CardPart.Pill.HEIGHT;
@@ -141,7 +143,7 @@ public record GroupHead(String name, @Nullable GroupView group, Colour colour, S
         return Optional.ofNullable(group).map(known -> new GroupRule(scene, known));
     }
 
-    /// The head and the foot in a few words.
+    /// The content of the head and the foot as short notes.
     public List<Note> notes(DrawingBuilder drawing) {
         return Stream.concat(
                         new RightsWords(drawing, scene)
@@ -152,7 +154,7 @@ public record GroupHead(String name, @Nullable GroupView group, Colour colour, S
                 .toList();
     }
 
-    /// A pill, and below it the partitions that have no owner.
+    /// A pill that says that nobody reads, and below it the partitions that have no owner.
     private List<CardPart> nobodyReads(DrawingBuilder drawing, double width) {
         if (group == null || !options().explains(Term.PARTITION)) {
             return List.of();
@@ -206,7 +208,7 @@ public record GroupHead(String name, @Nullable GroupView group, Colour colour, S
                 : (title() + "\n" + explained()).strip();
     }
 
-    /// Its generation and its lag, as far as they are explained.
+    /// The group's generation and lag, as far as their terms are explained.
     private String explained() {
         List<String> words = new ArrayList<>();
         if (group != null
@@ -219,7 +221,8 @@ public record GroupHead(String name, @Nullable GroupView group, Colour colour, S
         return String.join(" · ", words);
     }
 
-    /// The protocol, the assignor and the generation or epoch, from the longest to the shortest.
+    /// A line with the protocol, the assignor and the generation or epoch, in several forms,
+    /// longest first.
     private static List<String> protocol(GroupView group) {
         if (group.protocol() == GroupProtocol.UNKNOWN || group.generation() < 0) {
             return List.of(say(group.protocol().message()));

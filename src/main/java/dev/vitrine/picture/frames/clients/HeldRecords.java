@@ -25,7 +25,7 @@ import java.util.Optional;
 
 /// Says on the card of a share group's member which records it holds.
 public record HeldRecords(StageScene scene, RecordContents contents, StageClient client) {
-    /// A record with a longer name is called by its offset.
+    /// A record with a longer name is identified by its offset.
     private static final int NAME_CHARS_MAX = 8;
 
     public Optional<Note> note() {
@@ -54,7 +54,7 @@ public record HeldRecords(StageScene scene, RecordContents contents, StageClient
                         say("holds %s", what)));
     }
 
-    /// For free play, from the longest to the shortest: `holds 4–7 · delivery 2`.
+    /// The texts for free play, longest first: `holds 4–7 · delivery 2`.
     List<String> texts() {
         List<SharedPartition> held = held();
         if (held.isEmpty()) {

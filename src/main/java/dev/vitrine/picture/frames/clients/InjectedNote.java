@@ -13,7 +13,7 @@ import dev.vitrine.picture.shapes.TextStyle;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Says that a client has just got an error that a fault chose.
+/// A note that a client has just received an error that a fault injected.
 record InjectedNote(NoteOnCard note) {
     List<CardPart> parts(ClientDetail detail) {
         Event.ResponseSent answer =

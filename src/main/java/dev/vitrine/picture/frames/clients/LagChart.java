@@ -35,7 +35,7 @@ record LagChart(GroupView group, String name) implements ColumnItem {
     private static final double RADIUS = 4;
     private static final int CHARTS_MAX = 2;
 
-    /// The seconds that the chart is wide at first.
+    /// The minimum time span of the chart's width.
     private static final int SECONDS_MIN = 15;
 
     static List<LagChart> all(StageScene scene) {
@@ -56,7 +56,8 @@ record LagChart(GroupView group, String name) implements ColumnItem {
                 .toList();
     }
 
-    /// The lag of all partitions, oldest first. It is unknown while that of one is.
+    /// The total lag of all partitions for each second, oldest first. A sample is unknown if the
+    /// lag of one partition is unknown.
     List<Long> samples() {
         List<GroupHistory.LagSeries> all = group.past().lags();
         int seconds = all.stream().mapToInt(each -> each.samples().size()).min().orElse(0);

@@ -26,9 +26,9 @@ import dev.vitrine.picture.shapes.TextStyle;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The batch that fills in a producer: its records, its free places, and a clock for `linger.ms`.
-/// Of several batches it shows the one that leaves first. The note keeps its height while the batch
-/// comes and goes. A still picture has the limit in place of the running time.
+/// A note that shows a producer's open batch: its records, its free slots, and a clock for
+/// `linger.ms`. Of several batches it shows the one that is sent first. The note keeps its height
+/// while the batch comes and goes. A still picture shows the limit instead of the remaining time.
 record LingeringNote(NoteOnCard note, Colour colour) {
     private static final double CELL = 30;
     private static final double PITCH_MIN = 38;
@@ -42,10 +42,10 @@ record LingeringNote(NoteOnCard note, Colour colour) {
     private static final double CLOCK_PEN = 4;
     private static final double CLOCK_ROOM = 38;
 
-    /// The straight pieces of a whole circle.
+    /// The number of line segments that approximate a full circle.
     private static final int CLOCK_PIECES = 40;
 
-    /// The share of the time that is left in a still picture.
+    /// The fraction of the time that the clock shows as remaining in a still picture.
     private static final double STILL_LEFT = 0.7;
 
     private static final long SECOND_MS = 1_000;
@@ -127,7 +127,7 @@ record LingeringNote(NoteOnCard note, Colour colour) {
     /// The names of the newest records.
     private List<String> cells(int named) {
         List<String> cells = new ArrayList<>();
-        // With several partitions the stage does not know which batch has a record.
+        // With several partitions, the stage does not know which batch a record is in.
         TopicView topic = note.scene().snapshot().topic(note.client().topic());
         List<SentRecord> newest =
                 topic != null && topic.partitions().size() == 1
@@ -145,9 +145,9 @@ record LingeringNote(NoteOnCard note, Colour colour) {
 
     /// The frame of the batch, and the clock beside it.
     ///
-    /// @param cells the names of the records; none if the places are too narrow for names
+    /// @param cells the names of the records; empty if the slots are too narrow for names
     /// @param free how many more records of their size fit
-    /// @param left the share of `linger.ms`
+    /// @param left the remaining fraction of `linger.ms`
     private record Places(List<String> cells, int records, long free, double left, Colour colour)
             implements CardPart {
         @Override
@@ -223,7 +223,7 @@ record LingeringNote(NoteOnCard note, Colour colour) {
                             Shape.Dash.DASHED));
         }
 
-        /// Paler than in a log, because nothing is stored yet.
+        /// Draws a record, paler than in a log because it is not stored yet.
         private void record(DrawingBuilder drawing, Box box, String text) {
             Paint fill = Paint.mix(colour, 0.2, Colour.CARD);
             drawing.add(new Shape.Plate(box, RADIUS, fill, Paint.of(colour), 1, Shape.Dash.SOLID));

@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/// A bar for a producer's part of all bytes that the producers on the stage have sent.
+/// A note with a bar for a producer's share of all bytes that the producers on the stage have sent.
 record LoadNote(NoteOnCard note, Colour colour) {
     List<CardPart> parts() {
         if (!note.shows(Sign.LOAD)) {

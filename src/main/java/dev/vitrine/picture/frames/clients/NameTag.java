@@ -60,7 +60,8 @@ record NameTag(DrawingBuilder drawing, StageScene scene, StageClient client, dou
         return view.settings().getOrDefault(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "");
     }
 
-    /// The epoch matters once there is a second producer with the same id.
+    /// The tag of a transactional producer. It shows the epoch once a second producer has the same
+    /// id, or fencing is explained.
     private List<CardPart> ofProducer(ClientView view, String id) {
         List<CardPart> lines = setting(ProducerConfig.TRANSACTIONAL_ID_CONFIG, id);
         List<Integer> epochs =
@@ -81,7 +82,7 @@ record NameTag(DrawingBuilder drawing, StageScene scene, StageClient client, dou
         return tag(lines, isOutdated);
     }
 
-    /// In one line if it fits.
+    /// A setting's name and value: in one line if they fit, otherwise in two.
     private List<CardPart> setting(String name, String value) {
         CardPart.Span first = new CardPart.Span(name, TextStyle.BODY, Colour.MUTED);
         CardPart.Span second = new CardPart.Span(value, TextStyle.STRONG, Colour.TEXT);

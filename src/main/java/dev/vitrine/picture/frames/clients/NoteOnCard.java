@@ -13,7 +13,7 @@ import dev.vitrine.picture.shapes.TextStyle;
 
 import java.util.List;
 
-/// The means to write a [CardNote] on the card of one client.
+/// A factory for the [CardNote]s on the card of one client.
 ///
 /// @param width of the note
 record NoteOnCard(DrawingBuilder drawing, StageScene scene, ClientView client, double width) {
@@ -27,7 +27,7 @@ record NoteOnCard(DrawingBuilder drawing, StageScene scene, ClientView client, d
         return scene.shows(sign, subject());
     }
 
-    /// As many lines as the text needs.
+    /// Wraps a text into lines of the note's inner width.
     List<CardPart> words(String text, TextStyle style, Colour colour) {
         return CardPart.Line.wrapped(drawing, text, style, colour, CardNote.inner(width));
     }

@@ -13,20 +13,20 @@ import dev.vitrine.picture.shapes.TextStyle;
 import java.util.Comparator;
 import java.util.List;
 
-/// Two columns of records, as they were sent and as they were read. A line joins the two places of
-/// each record, so lines cross where one record has overtaken another.
+/// Two columns of records, in the order of sending and in the order of reading. A line joins the
+/// two positions of each record, so lines cross where one record has overtaken another.
 ///
 /// @param entries in the order of sending
 record OrderColumns(List<Entry> entries) implements CardPart {
     private static final double ROW = 15;
     private static final double GAP = 4;
 
-    /// The most that a column takes of the width.
+    /// The maximum width of a column, as a fraction of the whole width.
     private static final double COLUMN_SHARE = 0.38;
 
-    /// @param number tells the records of one key apart; empty for its only one
-    /// @param hue of its partition
-    /// @param readAs its place in the order of reading, from 0
+    /// @param number distinguishes the records of one key; empty if the key has only one record
+    /// @param hue of the record's partition
+    /// @param readAs the record's index in the order of reading, from 0
     record Entry(String key, String number, int hue, int readAs) {}
 
     @Override

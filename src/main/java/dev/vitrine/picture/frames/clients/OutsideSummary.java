@@ -16,7 +16,8 @@ import dev.vitrine.picture.words.OutsideClientText;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Says what the brokers have seen of an outside client: its library, its topics, its records.
+/// Builds the card lines for an outside client from the brokers' observations: its library, its
+/// topics and its records.
 ///
 /// @param width of the lines
 record OutsideSummary(
@@ -73,7 +74,8 @@ record OutsideSummary(
         return topics.stream().map(topic -> named(template, topic)).toList();
     }
 
-    /// Before its first fetch a consumer may still join one.
+    /// The line with the consumer's group, or "no group". Empty before its first fetch, because it
+    /// may still join a group.
     private List<CardPart> group() {
         if (!client.groupName().isEmpty()) {
             return List.of(named(english("group %s"), client.groupName()));

@@ -34,9 +34,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/// What a producer knows about its records, as notes on its card: the offset of the last one, the
-/// number of its requests, and the records that it keeps. Each is shown only while a text refers to
-/// it.
+/// Notes on a producer's card about its records: the offset of the last record, the number of its
+/// requests, and the records that it keeps in memory. Each note is shown only while a text refers
+/// to it.
 ///
 /// @param width of the notes
 record ProducerMemory(
@@ -105,8 +105,8 @@ record ProducerMemory(
         return lines;
     }
 
-    /// The records after the last one in the log, if that is its own and the topic has no other
-    /// log.
+    /// The records that the producer sent after the last record in the log. Empty unless the topic
+    /// has one partition and that last record is from this producer.
     private List<SentRecord> afterTheLog() {
         TopicView topic = scene.snapshot().topic(producer.topic());
         if (topic == null || topic.partitions().size() != 1) {
@@ -131,7 +131,7 @@ record ProducerMemory(
                 : List.of(new Cells(RecordStrip.of(drawing, names, names.size(), room), colour));
     }
 
-    /// Records that are in no log.
+    /// Outlined cells for the records that the producer keeps in memory.
     private record Cells(RecordStrip strip, Colour colour) implements CardPart {
         private static final double SPACING = 3;
 

@@ -30,8 +30,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/// What a producer goes by when it sends: the leader that it believes in, or the partition of each
-/// key.
+/// A note on how a producer routes its records: the leader in its metadata, or the partitions that
+/// it chose for its keys or for records without a key.
 ///
 /// @param colour the producer's colour
 /// @param width of the note
@@ -45,7 +45,7 @@ record ProducerNote(
     /// With more keys there is no note.
     private static final int KEYS_MAX = 8;
 
-    /// The most lines for records without a key.
+    /// The maximum number of lines for records without a key.
     private static final int STRETCHES_MAX = 4;
 
     /// This many records in a row show that a producer stays with a partition.
@@ -53,9 +53,9 @@ record ProducerNote(
 
     private static final String ARROW = "→";
 
-    /// The note, if there is something to note.
+    /// The note; empty if there is nothing to show.
     ///
-    /// @param hasRoom whether the card has room for more than a warning
+    /// @param hasRoom whether the card has space for more than a warning
     List<CardPart> parts(boolean hasRoom) {
         TopicView topic = scene.snapshot().topic(producer.topic());
         StageOptions options = scene.options();
@@ -110,7 +110,7 @@ record ProducerNote(
                 : stretches(stored, isSubject);
     }
 
-    /// Whether the records went to the partitions in turn, also those with the same key.
+    /// Whether the records went to the partitions round-robin, including records with the same key.
     private static boolean ignoresKeys(List<RecordFate> stored) {
         int partitions = stored.stream().mapToInt(RecordFate::partition).max().orElse(0) + 1;
         boolean takesTurns =
@@ -124,7 +124,7 @@ record ProducerNote(
         return takesTurns && places > keys;
     }
 
-    /// The bytes that went to each partition in turn, the newest last.
+    /// A note with the bytes of each consecutive run of records to one partition, the newest last.
     private List<CardPart> gauges(PartitionPicks picks, List<RecordFate> stored) {
         long limit = picks.limit();
         List<PartitionGauge> gauges =
@@ -184,7 +184,7 @@ record ProducerNote(
                                         && keys.contains(send.key()));
     }
 
-    /// How many records in a row went to each partition, the newest last.
+    /// A note with the number of consecutive records that went to each partition, the newest last.
     private List<CardPart> stretches(List<RecordFate> stored, boolean isSubject) {
         List<CardPart> stretches = new ArrayList<>();
         int longest = 0;
@@ -193,7 +193,7 @@ record ProducerNote(
             int partition = stored.get(i).partition();
             count++;
             if (i + 1 == stored.size() || stored.get(i + 1).partition() != partition) {
-                // The oldest one may have begun before the records that are looked at.
+                // The oldest run may have begun before the first of the examined records.
                 if (count <= i || stored.size() < PartitionPicks.RECORDS_MAX) {
                     stretches.add(line(fit(say("%s in a row", count), partition), partition));
                     longest = Math.max(longest, count);
@@ -210,7 +210,7 @@ record ProducerNote(
         return note(lines, false);
     }
 
-    /// The partition of each of the newest records.
+    /// A note that lists the partition of each of the newest records.
     private List<CardPart> oneByOne(List<RecordFate> stored) {
         int first = Math.max(0, stored.size() - KEYS_MAX);
         List<String> numbers =
@@ -226,7 +226,7 @@ record ProducerNote(
         return note(lines, false);
     }
 
-    /// Shortens what is sent, so that the partition stays whole.
+    /// Truncates the text before the arrow, so that the partition's name stays whole.
     private String fit(String what, int partition) {
         double room = CardNote.inner(width) - line("", partition).width(drawing);
         return drawing.fit(what, room, TextStyle.BODY);

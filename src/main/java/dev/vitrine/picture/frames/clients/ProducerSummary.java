@@ -31,14 +31,14 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/// Says what a producer does, and what became of its records.
+/// Builds the producer's parts of a card: its behaviour, and the results of its records.
 ///
 /// @param width of the lines
 record ProducerSummary(
         DrawingBuilder drawing, StageScene scene, ClientView producer, double width) {
     private static final double SPACING = 5;
 
-    /// About how long a record and its answer travel on the screen.
+    /// Roughly how long a record and its answer travel on the screen, in seconds.
     private static final double ON_THEIR_WAY_S = 2;
 
     /// @param showsBatch whether a note shows the records that linger
@@ -87,7 +87,7 @@ record ProducerSummary(
         return texts.isEmpty() ? List.of() : note.of(Sign.BATCH_SETTINGS, colour, all);
     }
 
-    /// The records that it sends in a second; 0 if it sends on request.
+    /// The records that the producer sends per second; 0 if it sends on request.
     double rate() {
         String number = rateNumber();
         return number.matches("\\d{1,9}(\\.\\d{1,20})?") ? Double.parseDouble(number) : 0;
@@ -97,7 +97,8 @@ record ProducerSummary(
         return producer.settings().getOrDefault("rate", "").split(" ", -1)[0];
     }
 
-    /// Whether all producers have `acks=all`, so that idempotence is what tells them apart.
+    /// Whether the lesson compares idempotence: all producers have `acks=all`, and only some are
+    /// idempotent.
     private boolean isNumberingTheSubject() {
         List<ClientView> all =
                 scene.snapshot().clients().stream()
@@ -120,7 +121,8 @@ record ProducerSummary(
                 : say("idempotence off: sends no numbers");
     }
 
-    /// The tag takes the place of the line on acks, which are always `all` in a transaction.
+    /// Whether the card has a name tag. The tag replaces the line on acks, which are always `all`
+    /// in a transaction.
     private boolean hasNameTag() {
         return producer.settings().containsKey(ProducerConfig.TRANSACTIONAL_ID_CONFIG)
                 && scene.options().explains(Term.TRANSACTION);
@@ -133,7 +135,7 @@ record ProducerSummary(
         }
         parts.add(new CardPart.Space(SPACING));
         long lingering = producer.delivery().batching().lingeringRecords();
-        // Beside the batch, its records must not count as sent.
+        // While the batch is shown, its records must not count as sent.
         String sent = say("%s sent", grouped(results.sent() - (showsBatch ? lingering : 0)));
         // With acks=0 no broker says what it stored.
         String known =
@@ -141,7 +143,7 @@ record ProducerSummary(
                         ? (results.failed() == 0 ? say("%s, no error", sent) : sent)
                         : sent + ", " + say("%s stored", grouped(results.acknowledged()));
         parts.addAll(lines(known, TextStyle.BODY, producer.isHere() ? Colour.TEXT : Colour.MUTED));
-        // By default a record lingers for a few milliseconds, and the words would only blink.
+        // By default a record lingers for a few milliseconds, so this line would only flicker.
         boolean isOfNote =
                 scene.options().explains(Term.BATCH)
                         || producer.settings().containsKey(BatchSettings.LINGER);
@@ -153,7 +155,7 @@ record ProducerSummary(
             parts.addAll(lines(words, TextStyle.STRONG, Colour.TEXT));
         }
         if (results.pending() <= lingering && showsBatch && rate() > 0) {
-            // The next line comes and goes with each batch.
+            // Reserve the line for pending records, which comes and goes with each batch.
             parts.add(new CardPart.Space(CardPart.Line.HEIGHT));
         } else if (results.pending() > lingering + usuallyOnTheirWay()) {
             String count = grouped(results.pending() - lingering);
@@ -166,7 +168,8 @@ record ProducerSummary(
         return parts;
     }
 
-    /// A producer with a rate always waits for some answers. A line for them would blink.
+    /// The number of pending records that is normal at the producer's rate. A line for these
+    /// records would flicker.
     private double usuallyOnTheirWay() {
         return scene.isStill() ? 0 : Math.ceil(rate() * ON_THEIR_WAY_S);
     }
@@ -183,7 +186,8 @@ record ProducerSummary(
         return isThrottled ? say("%s still pending", count) : say("%s pending", count);
     }
 
-    /// Whether each broker that it sends to has answered that too few replicas are in sync.
+    /// Whether every broker that the producer reaches has answered that too few replicas are in
+    /// sync.
     private boolean isRefused() {
         List<Delivery.Attempt> attempts =
                 producer.delivery().attempts().stream()
@@ -194,8 +198,8 @@ record ProducerSummary(
                 && attempts.stream().allMatch(each -> each.error().equals("NOT_ENOUGH_REPLICAS"));
     }
 
-    /// At a high rate records are pending in one frame and not in the next. One line for all
-    /// results keeps the card at its height.
+    /// All results in one line. At a high rate, records are pending in one frame and not in the
+    /// next, and a single line keeps the card's height constant.
     private CardPart inOneLine(Produced results) {
         boolean hasFailed = results.failed() > 0;
         String done =
@@ -224,8 +228,8 @@ record ProducerSummary(
         return CardPart.Line.wrapped(drawing, text, style, colour, width);
     }
 
-    /// Which answers it waits for, where the chapter is about that or not all producers wait for
-    /// all. Otherwise how much it sends.
+    /// The line on the producer's acks, if the chapter is about acks or not all producers have
+    /// `acks=all`. Otherwise the line on its rate.
     private Optional<String> does(StageOptions options) {
         String acks = producer.settings().getOrDefault("acks", "");
         boolean isUsual =

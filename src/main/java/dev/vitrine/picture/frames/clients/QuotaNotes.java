@@ -92,7 +92,8 @@ public record QuotaNotes(NoteOnCard note, StageClient client) {
         return say(entity.clientId() == null ? "quota of its user" : "its own quota");
     }
 
-    /// What the throttles have cost so far. It stays when they are over.
+    /// A note that counts how often the client was throttled. It stays after the throttling has
+    /// ended.
     private List<CardPart> pauses(Throttling all) {
         long times =
                 all.of(client.name())

@@ -30,7 +30,7 @@ import java.util.List;
 import java.util.Objects;
 
 /// Shows on a consumer's card that it got records in another order than their producer sent them.
-/// It shows both orders side by side, and says whether the records of each key kept theirs.
+/// The note has both orders side by side, and says whether the records of each key stayed in order.
 ///
 /// @param width of the note
 record ReadingOrder(
@@ -42,7 +42,7 @@ record ReadingOrder(
     /// With more records there is no note.
     private static final int RECORDS_MAX = 20;
 
-    /// Of more records the note shows a part.
+    /// The maximum number of records in the note. Of more records it shows an excerpt.
     private static final int ROWS_MAX = 8;
 
     /// The note, or nothing if the order is the same or unknown.
@@ -76,7 +76,7 @@ record ReadingOrder(
         return isInOrder(read) ? List.of() : List.of(note(read));
     }
 
-    /// The records of the only producer that writes what the consumer reads.
+    /// The records sent to the consumer's topics; empty unless exactly one producer writes to them.
     private List<RecordFate> sent() {
         List<ClientView> producers =
                 scene.left().stream()
@@ -109,7 +109,8 @@ record ReadingOrder(
         return read.stream().allMatch(each -> isInOrder(withKeyOf(each, read)));
     }
 
-    /// Records that were read in a row, and that show what is true of all.
+    /// An excerpt of consecutive records. If possible it is out of order, and keeps its keys in
+    /// order exactly if the whole list does.
     private static List<RecordFate> shown(List<RecordFate> read) {
         for (int to = read.size(); to >= ROWS_MAX; to--) {
             List<RecordFate> part = read.subList(to - ROWS_MAX, to);

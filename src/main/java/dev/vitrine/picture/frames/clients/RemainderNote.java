@@ -59,7 +59,8 @@ record RemainderNote(NoteOnCard note, Colour colour, RecordContents contents) {
         return note.of(Sign.REMAINDER, colour, lines);
     }
 
-    /// Whether each record is where its key puts it, for a number of partitions that the topic had.
+    /// Whether each record is in the partition that its key's hash selects, for a partition count
+    /// that the topic has had.
     private boolean keysDecide(TopicView topic) {
         List<PartitionView> all = topic.partitions();
         long firstAppendMs =
@@ -85,8 +86,8 @@ record RemainderNote(NoteOnCard note, Colour colour, RecordContents contents) {
 
     private record Row(String key, int former, TopicPartition id) {}
 
-    /// All in the first form that fits. A long key gives up its number, and then all but its last
-    /// word.
+    /// The lines of all rows, in the first form that fits: with the key's hash, without it, or with
+    /// only the key's last word.
     private List<CardPart.Line> lines(List<Row> rows) {
         UnaryOperator<String> lastWord = key -> key.replaceFirst("^.+[-_./](?=.)", "…");
         boolean differ =

@@ -26,8 +26,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// The list of a partition's replicas in their order, at the right of the brokers. It says who
-/// leads, arrives, leaves or is down, and what follows from that.
+/// The list of a partition's replicas in their order, at the right of the brokers. It says which
+/// replica leads, arrives, leaves or is down, and adds a conclusion.
 ///
 /// @param colour the colour of the partition
 public record ReplicaList(TopicPartition id, Colour colour, List<CardPart> parts)
@@ -35,7 +35,7 @@ public record ReplicaList(TopicPartition id, Colour colour, List<CardPart> parts
     private static final double PADDING = 9;
     private static final double SPACING = 4;
 
-    /// The most lists on the stage.
+    /// The maximum number of lists on the stage.
     private static final int LISTS_MAX = 3;
 
     /// The partitions with a list: those whose list a text refers to, and in a lesson those that
@@ -57,7 +57,7 @@ public record ReplicaList(TopicPartition id, Colour colour, List<CardPart> parts
                 .toList();
     }
 
-    /// The list in a few words, for the grid. There the row shows the rest.
+    /// The list as a short note, for the grid. There the partition's row shows the rest.
     public static Note note(DrawingBuilder drawing, StageScene scene, PartitionView partition) {
         Maker maker = new Maker(drawing, scene, partition, 0);
         String brokers = Replication.listed(partition.replicas());
@@ -160,7 +160,7 @@ public record ReplicaList(TopicPartition id, Colour colour, List<CardPart> parts
             return new Replication(scene, partition);
         }
 
-        /// With racks the list is about places, and otherwise about the order.
+        /// Whether the list is about the replicas' racks. Otherwise it is about their order.
         private boolean showsRacks() {
             return replication().hasRacks();
         }

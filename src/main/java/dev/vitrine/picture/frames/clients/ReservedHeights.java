@@ -19,21 +19,21 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Says how much room a column keeps for each client. In a lesson that comes from the lesson file,
-/// so it is the same in all steps of a chapter, also before the client comes.
+/// Computes the height that a column reserves for each client. In a lesson the heights come from
+/// the lesson file, so they are the same in all steps of a chapter, even before the client starts.
 final class ReservedHeights {
     private static final double LINE = CardPart.Line.HEIGHT;
     private static final double NAME = ClientCard.heightMin(ClientDetail.FULL);
 
-    /// A line of chips, or that of a producer's results.
+    /// The height of a line of chips, or of the line with a producer's results.
     private static final double CHIPS = 22;
 
-    /// A note of one line, and one of two.
+    /// The height of a note with one line. The next constant is that of a note with two lines.
     private static final double TAG = 31;
 
     private static final double NOTE = 50;
 
-    /// For the lines that the lesson file does not foretell, such as those about failures.
+    /// Spare height for lines that the lesson file does not predict, such as those about failures.
     private static final double RESERVE = 5 * LINE;
 
     private static final double LIST =
@@ -46,16 +46,16 @@ final class ReservedHeights {
     /// The height of a card with only its name. It is less in a very full column.
     private final double nameOnly;
 
-    /// A frame with its cards, or something that stands alone.
+    /// A group's frame with its cards, or an item that stands alone.
     private static final class Entry {
-        /// Empty unless it is a frame.
+        /// Empty unless the entry is a frame.
         private String group = "";
 
         private final List<String> clients = new ArrayList<>();
         private final List<Room> cards = new ArrayList<>();
         private final List<Room> former = new ArrayList<>();
 
-        /// The rooms of members that are yet to start.
+        /// The heights reserved for members that have not started yet.
         private final List<Room> coming = new ArrayList<>();
 
         private @Nullable Room head;
@@ -77,7 +77,8 @@ final class ReservedHeights {
                 scene.options().showsInternals() ? ChapterNeeds.NONE : scene.chapterNeeds();
     }
 
-    /// The rooms for the items, and for the clients of the fullest step if all of them fit.
+    /// The reserved heights for the items. Includes the absent clients of the chapter's fullest
+    /// step if all of them fit.
     static List<Stack> of(
             StageScene scene, List<ColumnItem> items, boolean produces, double height) {
         ReservedHeights kept = new ReservedHeights(scene, items);
@@ -134,7 +135,8 @@ final class ReservedHeights {
         }
     }
 
-    /// A consumer gets its room in the frame that its group has or will have.
+    /// Reserves the height of a card. A consumer's card goes into the frame that its group has or
+    /// will have.
     private void addCard(String name, @Nullable PartIndex key, double height) {
         String group =
                 consumer(name)
@@ -169,7 +171,8 @@ final class ReservedHeights {
         }
     }
 
-    /// The clients stand in the order in which the lesson starts them.
+    /// The index at which to insert an absent client, so that the clients stand in the order in
+    /// which the lesson starts them.
     private int indexFor(String name) {
         List<String> order =
                 Stream.concat(
@@ -212,7 +215,8 @@ final class ReservedHeights {
         return new Stack(rooms, Math.max(1, cards));
     }
 
-    /// Several cards in a frame have no reserve each, because it would make them look empty.
+    /// The reserved height of a card in a frame. If the frame has several cards, they get no spare
+    /// height, because it would make them look empty.
     private static Room inFrame(Room card, Entry frame, int cards) {
         return new Room(
                 card.key(),
@@ -237,7 +241,9 @@ final class ReservedHeights {
                 .findFirst();
     }
 
-    /// @param height its present one, which counts if the lesson does not start it
+    /// The reserved height of a client's card, estimated from its plan in the lesson.
+    ///
+    /// @param height the card's current height, used if the lesson does not start the client
     private Room card(String name, @Nullable PartIndex key, double height) {
         for (ProducerPlan plan : chapterNeeds.producers()) {
             if (plan.name().equals(name)) {

@@ -11,8 +11,8 @@ import dev.vitrine.picture.shapes.Colour;
 
 import java.util.List;
 
-/// Says that a static member has got the place of an earlier one with its name, until the group
-/// next rebalances.
+/// A note that a static member has replaced an earlier member with the same instance id. It is
+/// shown until the group next rebalances.
 record ReturnNote(NoteOnCard note, StageClient consumer) {
     List<CardPart> parts() {
         MemberPast former =

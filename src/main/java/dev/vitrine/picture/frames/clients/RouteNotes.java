@@ -22,14 +22,14 @@ import dev.vitrine.picture.shapes.TextStyle;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The notes on a client's card that say where it goes: the addresses and the topic of a producer,
-/// and the rack and the replica of a consumer. Each is empty if there is nothing to note.
+/// The notes on a client's card about where it connects: the addresses and the topic of a producer,
+/// and the rack and the replica of a consumer. Each is empty if there is nothing to show.
 ///
 /// @param width of a note
 record RouteNotes(DrawingBuilder drawing, StageScene scene, ClientView client, double width) {
     private static final String CLIENT_RACK = "client.rack";
 
-    /// The most partitions in a note.
+    /// The maximum number of partitions for which a note lists the leaders.
     private static final int LEADERS_MAX = 4;
 
     /// With more partitions, the note has no room for the addresses of their leaders.
@@ -93,7 +93,8 @@ record RouteNotes(DrawingBuilder drawing, StageScene scene, ClientView client, d
         return note(Sign.ADDRESSES, Colour.ACCENT, lines);
     }
 
-    /// For a consumer of one partition, in a cluster with racks.
+    /// The note on the consumer's rack and the replica that it reads from. Only for a consumer of
+    /// one partition, in a cluster with racks.
     List<CardPart> ofConsumer() {
         List<PartitionView> read =
                 scene.partitions().stream()

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// Says on a client's card that its metadata is outdated. It stays for a while after the client has
-/// updated them, so that a short time is seen, too.
+/// A badge on a client's card that says that its metadata is outdated. The badge stays for a while
+/// after the update, so that even a short stale period is visible.
 public record StaleBadge(String client, boolean over, String text, String tip) {
     /// How long the card shows that a client had a wrong leader.
     static final long OVER_SHOWN_MS = 3_000;

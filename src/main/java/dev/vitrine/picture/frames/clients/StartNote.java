@@ -64,7 +64,8 @@ record StartNote(NoteOnCard note, StageClient consumer) {
         return note.of(Sign.START, colour, lines);
     }
 
-    /// Whether the step is about to start it again. The text is then about the next start.
+    /// Whether the step is about to restart the consumer. The step's text is then about the next
+    /// start.
     private boolean startsAgain() {
         StageOptions options = note.scene().options();
         return options.references().stream()
@@ -75,7 +76,9 @@ record StartNote(NoteOnCard note, StageClient consumer) {
                                         && plan.name().equals(consumer.name()));
     }
 
-    /// @param place null for a value that is not known here
+    /// The sentence on where the consumer began to read.
+    ///
+    /// @param place the phrase for the value of `auto.offset.reset`; null for an unknown value
     /// @return empty until the consumer has begun
     private String outcome(@Nullable String place, boolean withReason) {
         GroupView group = consumer.group();

@@ -90,7 +90,8 @@ record TableNote(NoteOnCard note, StageClient consumer, RecordContents contents)
                 .toList();
     }
 
-    /// The keys in the logs of its topics; null while a record is unknown.
+    /// The keys in the logs of the consumer's topics; null if a record is unknown or a log is too
+    /// long.
     private @Nullable Set<String> storedKeys() {
         Set<String> keys = new HashSet<>();
         for (PartitionView partition : note.scene().partitions()) {

@@ -21,13 +21,13 @@ import org.apache.kafka.common.IsolationLevel;
 
 import java.util.List;
 
-/// What the card of a client says about transactions: a producer the state of its last one, and a
-/// consumer which records it reads.
+/// The parts of a client's card about transactions: for a producer the state of its last
+/// transaction, for a consumer its isolation level.
 ///
-/// @param width of the words
+/// @param width of the parts
 record TransactionWords(DrawingBuilder drawing, StageScene scene, ClientView client, double width) {
-    /// Nothing for a producer that a newer one has replaced: the transactions are no longer its
-    /// own.
+    /// The pill with the transaction's state. Empty for a producer that a newer one has fenced,
+    /// because the transactions are no longer its own.
     List<CardPart> ofProducer() {
         String id = client.settings().get(ProducerConfig.TRANSACTIONAL_ID_CONFIG);
         for (TransactionView each : scene.snapshot().transactions()) {
@@ -56,7 +56,8 @@ record TransactionWords(DrawingBuilder drawing, StageScene scene, ClientView cli
                         CardBadge.pill("transaction-" + client.name(), text, true, meaning)));
     }
 
-    /// For a consumer that was told which to read, and while the step is about that.
+    /// The note on the isolation level. A consumer without that setting has the note only if the
+    /// chapter compares groups or a text refers to it.
     List<CardPart> ofConsumer(Colour colour) {
         String level = client.settings().get(ConsumerConfig.ISOLATION_LEVEL_CONFIG);
         boolean isDefaultWanted =

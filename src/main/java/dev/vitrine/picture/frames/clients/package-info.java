@@ -1,4 +1,4 @@
-/// The cards of producers and consumers. [ClientColumns] draws them at the sides, in the
-/// [ColumnPlaces] that [ReservedHeights] asks for. [ClientSummary] makes a [ClientCard] from what
-/// its program knows, and [GroupFrame] surrounds a group's cards.
+/// The cards of producers and consumers. [ClientColumns] draws them at the sides of the stage, at
+/// the positions that [ColumnPlaces] computes from [ReservedHeights]. [ClientSummary] builds a
+/// [ClientCard] from the client's state, and [GroupFrame] surrounds a group's cards.
 package dev.vitrine.picture.frames.clients;

@@ -20,19 +20,20 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What a sign, or a line of a card, says.
+/// The text of a sign or of a card's line, as a part of a sentence in the description.
 ///
-/// @param about the most important thing first; empty for the whole stage
-/// @param sign null for plain words
-/// @param offsets null if it is at no record
-/// @param staysApart whether two neighbours with the same text are two things
+/// @param about the subjects, the most important first; empty for the whole stage
+/// @param sign null for a plain label
+/// @param offsets null if the text refers to no records
+/// @param staysApart whether adjacent offset ranges with the same text stay separate instead of
+///   being merged
 record Clause(
         List<Subject> about,
         @Nullable Sign sign,
         String text,
         @Nullable Range offsets,
         boolean staysApart) {
-    /// Without a sign.
+    /// A clause without a sign.
     Clause(List<Subject> about, String text, @Nullable Range offsets) {
         this(about, null, text, offsets, false);
     }
@@ -55,7 +56,7 @@ record Clause(
         return about.isEmpty() ? new Subject.OfCluster() : about.getFirst();
     }
 
-    /// The partitions that it is about.
+    /// The partitions that the clause is about.
     List<TopicPartition> partitions() {
         return about.stream().flatMap(ReferencedRows::partitionOf).distinct().toList();
     }
@@ -99,7 +100,7 @@ record Clause(
                 .collect(Collectors.joining("; "));
     }
 
-    /// `offset 3`, `offsets 0 to 2, 5`
+    /// Formats offset ranges: `offset 3`, `offsets 0 to 2, 5`.
     static String named(List<Range> runs) {
         String numbers =
                 runs.stream()

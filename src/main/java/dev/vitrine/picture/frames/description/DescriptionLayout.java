@@ -8,8 +8,8 @@ import dev.vitrine.picture.shapes.TextMeasure;
 
 import java.util.function.Function;
 
-/// The room in which a picture is laid out for its description. It depends on no window and no
-/// font. It is so large, and its letters are so narrow, that each sign has its longest form.
+/// Lays a picture out for its description, independently of any window or font. The area is so
+/// large, and the letters are so narrow, that each sign has its longest form.
 public final class DescriptionLayout {
     /// One pixel for each letter.
     public static final TextMeasure LETTERS = (text, _) -> text.length();
@@ -19,13 +19,14 @@ public final class DescriptionLayout {
     private static final double BROKER_WIDTH = 700;
     private static final double GROUP_WIDTH = 200;
 
-    /// For each partition and each client.
+    /// The height added for each partition and each client.
     private static final double ROW_HEIGHT = 200;
 
-    /// More brokers, groups or rows than this share the room.
+    /// The area stops growing beyond this number of brokers, groups or rows.
     private static final int THINGS_MAX = 24;
 
-    /// A layout asks for records, and the next one has them.
+    /// The maximum number of layout passes. A pass requests record contents, and the next pass has
+    /// them.
     private static final int LAYOUTS_MAX = 8;
 
     private DescriptionLayout() {}

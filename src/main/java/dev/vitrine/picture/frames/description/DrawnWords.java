@@ -23,13 +23,14 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Reads the words of a drawing. A sign says what it is about. Any other label belongs to the
-/// smallest sign or card around it.
+/// Extracts the texts of a drawing, each with its subjects. A sign declares its subjects. Any other
+/// label belongs to the smallest sign or card around it.
 final class DrawnWords {
     private static final Set<Role> CARDS =
             EnumSet.of(Role.BROKER, Role.REPLICA, Role.CLIENT, Role.GROUP, Role.MEMBER);
 
-    /// The labels on these are described with their log or their owner, or are controls.
+    /// Labels on elements with these roles are skipped: they are described with their log or their
+    /// owner, or are controls.
     private static final Set<Role> SKIPPED =
             EnumSet.of(Role.RECORD, Role.BUTTON, Role.PARTITION, Role.MESSAGE);
 
@@ -41,7 +42,7 @@ final class DrawnWords {
     private final Set<String> names;
     private final IdentityHashMap<DrawnElement, List<Shape.Label>> labels = new IdentityHashMap<>();
 
-    /// @param names a line of a card that only repeats one of these is left out
+    /// @param names headings; a line of a card that only repeats one of them is left out
     DrawnWords(Drawing drawing, Snapshot snapshot, Set<String> names) {
         this.snapshot = snapshot;
         this.names = names;
@@ -90,7 +91,7 @@ final class DrawnWords {
         }
     }
 
-    /// What has a card or a row, or is only counted because all columns are taken.
+    /// The subjects that have a card or a row, or that are only counted because they do not fit.
     Set<Subject> things() {
         return elements.stream()
                 .flatMap(each ->
@@ -119,7 +120,7 @@ final class DrawnWords {
         return all;
     }
 
-    /// In the order of the drawing.
+    /// The clauses of all signs, notes, badges and card lines, in the order of the drawing.
     List<Clause> clauses() {
         List<Clause> all = new ArrayList<>();
         for (DrawnElement each : elements) {
@@ -169,7 +170,8 @@ final class DrawnWords {
                 lines, lines.stream().anyMatch(each -> each.contains(",")) ? "; " : ", ");
     }
 
-    /// The labels of an element, line by line. A line without a letter has only offsets or symbols.
+    /// The labels of an element, line by line. Omits lines without a letter, which have only
+    /// offsets or symbols.
     private List<String> lines(DrawnElement element) {
         TreeMap<Double, List<Shape.Label>> lines = new TreeMap<>();
         for (Shape.Label label :

@@ -24,8 +24,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/// What the cells of one log show without words: its offsets, and the states and contents of its
-/// records.
+/// Describes as text the information that the cells of one log show graphically: its offsets, and
+/// the states and contents of its records.
 record LogWords(LogRow row, List<Cell> cells) {
     /// The pitch of a cell with a name.
     private static final double PITCH = 44;
@@ -56,7 +56,7 @@ record LogWords(LogRow row, List<Cell> cells) {
         return all.size() == 0 ? say("no records") : Clause.named(List.of(all));
     }
 
-    /// The signs of the log, and the states of cells that no sign tells.
+    /// The log's signs, followed by a clause for each cell state that no sign reports.
     List<Clause> withStates(List<Clause> signs) {
 
         List<Range> told =
@@ -76,7 +76,8 @@ record LogWords(LogRow row, List<Cell> cells) {
                 .toList();
     }
 
-    /// Other records may have the offsets of truncated ones by now.
+    /// Prefixes a clause about truncated records with "former records", because other records may
+    /// have their offsets by now.
     private Clause withFormerRecords(Clause clause) {
         Range at = clause.offsets();
         boolean isOfFormer =
@@ -87,7 +88,8 @@ record LogWords(LogRow row, List<Cell> cells) {
         return isOfFormer ? clause.withText(say("former records, %s", clause.text())) : clause;
     }
 
-    /// The box of the active segment reaches beyond the last record.
+    /// Limits the active segment's offsets to the log end, because its box reaches beyond the last
+    /// record.
     private Clause withoutEmptyPlaces(Clause clause) {
         Range at = clause.offsets();
         return at == null || clause.sign() != Sign.ACTIVE_SEGMENT
@@ -112,7 +114,7 @@ record LogWords(LogRow row, List<Cell> cells) {
                 .toList();
     }
 
-    /// `3 key Ann, “pizza”`, for one of the [#known] cells.
+    /// The text for one of the [#known] cells, such as `3 key Ann, “pizza”`.
     String words(Cell cell) {
         String words =
                 cell.offset()

@@ -4,14 +4,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// The lines of a description. Each names a thing, and lists what the picture says about it.
+/// Collects the lines of a description. Each line names a subject and lists its clauses.
 final class Sentences {
-    /// A user's text must not begin a line of its own.
+    /// Whitespace to collapse, including line breaks: a user's text must not begin a line of its
+    /// own.
     private static final Pattern BLANKS = Pattern.compile("[\\v\\t ]+");
 
     private final List<String> lines = new ArrayList<>();
 
-    /// Adds nothing without a clause.
+    /// Adds the line `thing: clause; clause`, or nothing if all clauses are blank.
     void add(String thing, List<String> clauses) {
         String said = joined(clauses, "; ");
         if (!said.isEmpty()) {
@@ -23,7 +24,8 @@ final class Sentences {
         lines.add(BLANKS.matcher(sentence).replaceAll(" ") + (sentence.endsWith(".") ? "" : "."));
     }
 
-    /// A part that ends with a colon or a full stop needs no separator.
+    /// Joins the parts that are not blank. After a colon or a full stop, a space replaces the
+    /// separator.
     static String joined(List<String> parts, String separator) {
         StringBuilder all = new StringBuilder();
         for (String part : parts) {

@@ -40,14 +40,14 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// A picture of the stage as sentences, one thing a line: the producers, the brokers, the
-/// partitions with their logs, and the groups with their consumers.
+/// Describes a picture of the stage as sentences, one subject per line: the producers, the brokers,
+/// the partitions with their logs, and the groups with their consumers.
 ///
-/// The words are those of the picture itself, laid out in [DescriptionLayout]. So a new sign needs
-/// nothing here. What the picture shows without words, such as a wire or the length of a log, comes
-/// from its scene.
+/// The texts are the labels of the picture itself, laid out in [DescriptionLayout]. So a new sign
+/// needs no code here. Information without a label, such as a wire or the length of a log, comes
+/// from the scene.
 public final class StageDescription {
-    /// A line counts further partitions.
+    /// The maximum number of partitions described. One line counts the rest.
     private static final int PARTITIONS_MAX = 200;
 
     private final StageScene scene;
@@ -68,7 +68,7 @@ public final class StageDescription {
         DrawnWords words = new DrawnWords(drawing, scene.snapshot(), names.headings());
         this.drawn = words.things();
         this.cells = words.cells();
-        // A picture by topics also has those that the step does not need.
+        // The topics layout also draws topics that the step does not need.
         Stream<PartitionView> more =
                 scene.snapshot().topics().stream()
                         .filter(topic ->
@@ -79,7 +79,8 @@ public final class StageDescription {
         words.clauses().stream()
                 .map(names::complete)
                 .filter(each -> each.text().codePoints().anyMatch(Character::isLetterOrDigit))
-                // In a lesson, a note without a thing marks an answer. The lesson's text has that.
+                // In a lesson, a note without a subject marks an answer. Skip it, because the
+                // lesson's text has the answer.
                 .filter(each ->
                         each.sign() != null
                                 || !each.about().isEmpty()
@@ -163,7 +164,8 @@ public final class StageDescription {
         return Objects.requireNonNullElseGet(open.remove(thing), ArrayList::new);
     }
 
-    /// The facts that the picture has no words for, and then its words about a thing.
+    /// The given `facts`, unless a label already begins with them, followed by the subject's
+    /// clauses from the picture. Removes those clauses from `open`.
     private List<String> clauses(Subject thing, String... facts) {
         List<String> said = Clause.merged(take(thing));
         return Stream.concat(
@@ -281,7 +283,10 @@ public final class StageDescription {
         }
     }
 
-    /// @param listed the records that another log of the partition has listed
+    /// Adds the sentences for one log.
+    ///
+    /// @param listed the records that another log of the partition has listed; gets this log's
+    ///   records added
     private void log(String place, Subject replica, LogWords log, Set<String> listed) {
         open.put(replica, log.withStates(take(replica)));
         Map<Boolean, List<Cell>> isListed =
@@ -362,8 +367,9 @@ public final class StageDescription {
         return said;
     }
 
-    /// Only one group of a row has a flag. The others have a bar, whose number could answer an open
-    /// question.
+    /// The committed offset of a group without a flag; only one group of a row has a flag, and the
+    /// others have a bar. Empty during an open question, because the number could reveal the
+    /// answer.
     private Optional<String> committed(GroupView group, TopicPartition id) {
         boolean isSaid =
                 scene.allows(Sign.COMMITTED)

@@ -13,7 +13,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// How a description calls things, and the words for what a sign shows by its place or its shape.
+/// Names the subjects in a description, and adds the text for the meaning that a sign shows only by
+/// its position or shape.
 record ThingNames(StageScene scene) {
 
     String of(Subject thing) {
@@ -46,9 +47,10 @@ record ThingNames(StageScene scene) {
                 .collect(Collectors.toSet());
     }
 
-    /// The clause as it reads without the picture.
+    /// The clause with its text completed, so that it is understandable without the picture.
     Clause complete(Clause clause) {
-        // The sentence begins with the name of a group, which its flag may have, too.
+        // Strip the group's name from its flag's text, because the sentence already begins with
+        // that name.
         String name =
                 clause.thing() instanceof Subject.OfGroup(String group)
                         ? scene.nameOf(group) + ": "
@@ -57,7 +59,8 @@ record ThingNames(StageScene scene) {
         if (clause.sign() == Sign.ANSWER
                 && clause.thing() instanceof Subject.OfReplica
                 && clause.about().getLast() instanceof Subject.OfClient) {
-            // It stands for the answers of several leaders, which come in any order.
+            // The sign stands for the answers of several leaders, which come in any order. So it
+            // belongs to the client.
             return complete(
                     new Clause(List.of(clause.about().getLast()), Sign.ANSWER, text, null, false));
         }
@@ -87,7 +90,7 @@ record ThingNames(StageScene scene) {
                 });
     }
 
-    /// A sign on a line or an arrow also names the other end.
+    /// Appends the name of the other end, for a sign on a line or an arrow.
     private String withOtherEnd(String text, Clause clause) {
         return clause.about().size() < 2 ? text : text + " (" + of(clause.about().get(1)) + ")";
     }

@@ -13,12 +13,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Places the cards of a lesson one below the other, with cells as high as they can be. A card is
-/// only as high as its own rows, and a card without rows is only its header. Headers and gaps give
-/// up their room before the cells do.
+/// Lays out the cards of a lesson in one column, with cells as high as possible. A card is only as
+/// high as its own rows, and a card without rows is only its header. Headers and gaps shrink before
+/// the cells do.
 ///
-/// @param gap the least room between two cards
-/// @param cellMin the lowest cells for which headers and gaps may take so much room
+/// @param gap the minimum distance between two cards
+/// @param cellMin the minimum cell height at which this header and gap are used
 record CardColumn(double header, double gap, double foot, double cellMin) {
     private static final double CELL_GOOD = 44;
     private static final double LOW_FOOT = 6;
@@ -28,13 +28,13 @@ record CardColumn(double header, double gap, double foot, double cellMin) {
     private static final CardColumn WIDE =
             new CardColumn(42, 28, RowCardLayout.CARD_FOOT, CELL_GOOD);
 
-    /// The words at a copy line still fit between two cards.
+    /// The label of a copy line still fits between two cards.
     private static final CardColumn SNUG = new CardColumn(34, 22, LOW_FOOT, 22);
 
     private static final CardColumn LOW = new CardColumn(34, 12, LOW_FOOT, RecordMeasures.CELL_MIN);
     private static final int ALONE_ROWS_MAX = 2;
 
-    /// At [ZoomLevel#RECORDS]; empty if the cards do not fit into one column.
+    /// The cards at [ZoomLevel#RECORDS]; empty if they do not fit into one column.
     static Optional<Cards> ofRecords(Box brokers, Load load) {
         double max =
                 load.aroundCells()
@@ -53,7 +53,7 @@ record CardColumn(double header, double gap, double foot, double cellMin) {
                 .map(each -> each.cards(brokers, load, Math.min(max, each.pitch(brokers, load))));
     }
 
-    /// At [ZoomLevel#LANES]; empty if the rows would be too low for named cells.
+    /// The cards at [ZoomLevel#LANES]; empty if the rows would be too low for named cells.
     static Optional<Cards> ofLanes(Box brokers, Load load) {
         CardColumn column = SNUG.pitch(brokers, load) >= CELL_GOOD ? SNUG : LOW;
         double pitch = Math.min(column.pitch(brokers, load), RowCardLayout.PITCH_ROOMY - 1);
@@ -62,7 +62,7 @@ record CardColumn(double header, double gap, double foot, double cellMin) {
                 : Optional.empty();
     }
 
-    /// The highest rows that fit.
+    /// The largest row height at which all rows fit.
     private double pitch(Box brokers, Load load) {
         double rest = brokers.height() - gap * (load.brokers() - 1) - height(load, 0);
         return Math.floor(rest / load.rowsOnCards().stream().mapToInt(rows -> rows).sum());

@@ -2,14 +2,14 @@ package dev.vitrine.picture.frames.geometry;
 
 import dev.vitrine.picture.shapes.Box;
 
-/// The places in the strip at the top of the stage: the frame with the controllers, and at its left
+/// The layout of the strip at the top of the stage: the frame with the controllers, and at its left
 /// a request that waits for them.
 ///
 /// @param left of the stage's first column
 /// @param right of its last column
 /// @param count the number of controllers; without any the strip has no height
 public record ControllerStrip(double left, double right, int count) {
-    /// The words of the frame lie on its top edge.
+    /// The space above the frame, whose label lies on its top edge.
     private static final double TOP = 10;
 
     private static final double BELOW_WORDS = 11;
@@ -51,7 +51,7 @@ public record ControllerStrip(double left, double right, int count) {
         return cardWidth() < ONE_LINE_FROM;
     }
 
-    /// The room at the left of the frame. It may have no width.
+    /// The area for a waiting request, at the left of the frame. Its width may be 0.
     public Box request() {
         return new Box(left, TOP, start() - left, frame().height());
     }

@@ -3,10 +3,10 @@ package dev.vitrine.picture.frames.geometry;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.scene.ZoomLevel;
 
-/// What the picture of one partition shows while the user explores: named records and the signs of
-/// the lessons, where they have room.
+/// Decides whether the picture of one partition has enough space, while the user explores, for
+/// named records and for the signs of the lessons.
 public final class ExploredLevels {
-    /// The lowest rows and the narrowest cards with named cells.
+    /// The minimum row height and card width for named cells.
     static final double NAMES_PITCH_MIN = 17;
 
     static final double NAMES_WIDTH_MIN = 360;

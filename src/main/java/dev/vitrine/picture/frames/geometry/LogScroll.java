@@ -4,10 +4,10 @@ import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.model.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.picture.logs.Truncation;
 
-/// Decides which offsets the stage shows of a partition. They are the same on every broker, so each
+/// Decides which offsets of a partition the stage shows. They are the same on every broker, so each
 /// column is one offset, except in a log that ends before them.
 ///
-/// @param columns how many there is room for
+/// @param columns how many cells fit into a row
 public record LogScroll(PartitionView partition, int columns) {
     /// From this rate on the logs scroll record by record. Below it they scroll by pages, so that a
     /// record stays in place for a while.
@@ -32,7 +32,8 @@ public record LogScroll(PartitionView partition, int columns) {
         return start + (glides ? beyond : Math.ceilDiv(beyond, page()) * page());
     }
 
-    /// The first offset for a log that ends before the others' columns: that of its last page.
+    /// The first offset to show of a log that ends before the shared columns: the start of its last
+    /// page.
     public long lastPage(ReplicaView log) {
         return Math.max(log.logStartOffset(), log.logEndOffset() - page());
     }

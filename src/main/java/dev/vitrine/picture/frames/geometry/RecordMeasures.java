@@ -36,16 +36,16 @@ public record RecordMeasures(
         double title, double caption, double cellHeight, int cells, double pitch) {
     public static final double PADDING = 15;
 
-    /// Between two cells. The line of the high watermark fits in.
+    /// The gap between two cells. The line of the high watermark fits into it.
     static final double GAP = Detail.NAMED.gap();
 
     /// Up to this number all records of a log are drawn.
     static final int RECORDS = 20;
 
-    /// With fewer wide cells the logs are drawn with narrow ones.
+    /// If fewer named cells fit into a row, the logs are drawn with narrow cells.
     static final int CELLS_MIN = 10;
 
-    /// From the cells to their offsets.
+    /// The distance from the cells to their offsets.
     public static final double READ = 7;
 
     public static final double OFFSETS = 12;
@@ -56,41 +56,43 @@ public record RecordMeasures(
 
     static final double CELL_MAX = MarkRoom.CELL_MAX;
 
-    /// In lessons cells grow with the room, up to this height.
+    /// The maximum cell height in lessons, where cells grow with the available space.
     static final double LARGE_MAX = 56;
 
-    /// What a row may have beyond its largest cells: for a larger title, and free room below.
+    /// The extra height that a row may have beyond its largest cells: for a larger title, and free
+    /// space below.
     static final double SPACING_MAX = 24;
 
     private static final double LARGE_PITCH_MAX = 80 + GAP;
 
-    /// A cell is at most this much higher than its pitch.
+    /// The maximum ratio of a cell's height to its pitch.
     private static final double SLIMMEST = 1.1;
 
     private static final double LARGE_TITLE = 28;
 
-    /// With this much room for the cells the title takes some of it.
+    /// From this height for the cells on, the title takes some of it and becomes large.
     private static final double LARGE_TITLE_FROM = 48;
 
-    /// A row of a lesson has one of these numbers of places, so that cells seldom change their
-    /// width.
+    /// The numbers of cell slots that a lesson's row can have. They are few, so that cells seldom
+    /// change their width.
     private static final List<Integer> PLACES = List.of(8, 11, 13, 16, 19);
 
-    /// From this pitch on short names fit, so cells may get a little narrower for a free place.
+    /// The minimum pitch at which short names fit. Above it, cells may shrink a little to keep a
+    /// slot free.
     private static final double NAMES_FIT = 30;
 
-    /// The same for the words of a share group below a record, such as "given up".
+    /// The minimum pitch at which a share group's labels below a record fit, such as "given up".
     private static final double SHARE_WORDS_FIT = 54;
 
-    /// The places after the last record for words about replicas.
+    /// The slots kept free after the last record, for labels about replicas.
     private static final int FREE_FOR_WORDS = 3;
 
     /// Up to this number of records the cells keep their width. Then they get narrower, record by
     /// record, so that most names still fit.
     private static final int FEW_RECORDS = 15;
 
-    /// The places in a log that a producer with a rate fills. It scrolls, and its cells keep their
-    /// size.
+    /// The number of slots in a log that a producer with a rate fills. Such a log scrolls, and its
+    /// cells keep their size.
     private static final int ENDLESS_PLACES = 13;
 
     private static final double PITCH_MAX = 48;
@@ -122,7 +124,7 @@ public record RecordMeasures(
                             && !scene.isNarrow()
                             && wide >= Math.max(NAMES_FIT, pitch - GAP);
             pitch = keepsFreePlace ? wide : Math.max(pitch, wide);
-            // Long keys take the free places.
+            // Long keys widen the cells at the cost of the free slots.
             pitch =
                     Math.max(
                             pitch,
@@ -146,7 +148,8 @@ public record RecordMeasures(
                 title, caption, StageGeometry.clamp(room, CELL_MIN, highest), cells, pitch);
     }
 
-    /// The height that a row takes for segments, if it has room to spare.
+    /// The height that a row needs for the captions of segments; 0 if the chapter shows no
+    /// segments.
     public static double caption(StageScene scene) {
         boolean hasSegments =
                 scene.partitions().stream()
@@ -164,7 +167,7 @@ public record RecordMeasures(
         return width / narrowPitch(measure, scene, width) >= CELLS_MIN;
     }
 
-    /// Whether a row has a place for each record of the chapter, or for as many as it ever shows.
+    /// Whether a row has a slot for each record of the chapter, or the maximum number of slots.
     public static boolean showsAll(TextMeasure measure, StageScene scene, StageGeometry geometry) {
         return of(measure, scene, geometry).cells >= Math.min(RECORDS, columns(scene));
     }
@@ -187,7 +190,7 @@ public record RecordMeasures(
                 .orElse(0);
     }
 
-    /// The widest key of the chapter.
+    /// The width of the chapter's widest key.
     public static double keysWidth(TextMeasure measure, StageScene scene) {
         return scene.chapterNeeds().producers().stream()
                 .filter(plan -> scene.isShown(plan.topic()))
@@ -216,7 +219,7 @@ public record RecordMeasures(
         return Math.max(answers, Truncation.reach(partition, scene.nowMs(), true));
     }
 
-    /// The pitch for a short log, with free places after it; 0 for a long log.
+    /// The pitch for a short log, with free slots after it; 0 for a long log.
     private static double widePitch(StageScene scene, double width) {
         long needed = columns(scene) + (hasCopies(scene) ? FREE_FOR_WORDS : 1);
         return PLACES.stream()
@@ -251,8 +254,8 @@ public record RecordMeasures(
         return StageGeometry.clamp(wanted, least, Math.max(least, PITCH_MAX));
     }
 
-    /// The widest key or record number of the producers. Unlike the records that are shown, they do
-    /// not change from one moment to the next.
+    /// The width of the producers' widest key or record number. Unlike the visible records, these
+    /// texts do not change from one moment to the next.
     private static double textWidth(TextMeasure measure, StageScene scene) {
         return scene.snapshot().clients().stream()
                 .flatMapToDouble(client -> textWidths(measure, client))
@@ -270,7 +273,7 @@ public record RecordMeasures(
         if (produced == null) {
             return DoubleStream.empty();
         }
-        // No digit is wider than this one.
+        // No digit is wider than 4.
         String number = "#" + "4".repeat(Long.toString(produced.sent()).length());
         return DoubleStream.of(CellLabel.widthMin(number, measure));
     }

@@ -12,16 +12,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Places cards with a row for each replica, in the fewest columns that give comfortable rows.
+/// Lays out cards with a row for each replica, in the fewest columns that give comfortable rows.
 ///
-/// @param pitchMax the tallest rows
-/// @param pitchGood the lowest comfortable rows
-/// @param pitchMin the lowest rows
-/// @param columnsMax cards side by side
-/// @param widthMin the narrowest cards side by side, so that a log fits into a row
+/// @param pitchMax the maximum row height
+/// @param pitchGood the minimum comfortable row height
+/// @param pitchMin the minimum row height
+/// @param columnsMax the maximum number of cards side by side
+/// @param widthMin the minimum width of cards side by side, so that a log fits into a row
 /// @param roomy whether a row or two may be as high as [#PITCH_ROOMY]
-/// @param rowsMin how many rows a card has at least; the stage scrolls if they do not fit
-/// @param spacing how high headers and gaps are
+/// @param rowsMin the minimum number of rows on a card; the stage scrolls if they do not fit
+/// @param spacing the heights of headers and gaps
 public record RowCardLayout(
         double pitchMax,
         double pitchGood,
@@ -31,10 +31,10 @@ public record RowCardLayout(
         boolean roomy,
         int rowsMin,
         Air spacing) {
-    /// @param header the highest header
-    /// @param gap the least room between cards of one column
+    /// @param header the maximum header height
+    /// @param gap the minimum distance between cards of one column
     private record Air(double header, double gap) {
-        /// The buttons in the header need that much.
+        /// The buttons in the header need this height.
         static final Air LOW = new Air(34, 12);
 
         static final Air USUAL = new Air(42, 22);
@@ -163,7 +163,8 @@ public record RowCardLayout(
         return Math.floor((brokers.width() - GAP_X * (columns - 1)) / columns);
     }
 
-    /// The fewest columns that give comfortable rows; otherwise those with the highest rows.
+    /// The fewest columns that give comfortable rows; otherwise the column count that gives the
+    /// highest rows.
     private int columns(Box brokers, Load load) {
         int best = 1;
         double bestPitch = Double.NEGATIVE_INFINITY;
@@ -186,7 +187,8 @@ public record RowCardLayout(
         return best;
     }
 
-    /// The highest rows, in whole pixels, that all fit; less than `pitchMin` when they do not.
+    /// The largest row height, in whole pixels, at which all rows fit; less than `pitchMin` if they
+    /// do not.
     private double pitchIn(double slot, double cardWidth, Load load) {
         if (roomy && load.rows() <= ROOMY_ROWS_MAX && fits(slot, cardWidth, load, PITCH_ROOMY)) {
             return PITCH_ROOMY;

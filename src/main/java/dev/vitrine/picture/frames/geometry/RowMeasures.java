@@ -12,11 +12,11 @@ import dev.vitrine.picture.shapes.NumberFormats;
 import dev.vitrine.picture.shapes.TextMeasure;
 import dev.vitrine.picture.shapes.TextStyle;
 
-/// The measures of a row on a broker's card, the same on all of them.
+/// The measures of a row on a broker's card, the same on all cards.
 ///
 /// @param laneX where cells begin, from the card's left edge
-/// @param numberWidth room for a log end at the right; 0 for none
-/// @param wordsWidth the end of the lane that has no cells, for words on replication
+/// @param numberWidth the width for the log end offset at the right; 0 for none
+/// @param wordsWidth the width at the end of the lane that has no cells, for labels on replication
 public record RowMeasures(
         double padding,
         TextStyle label,
@@ -132,7 +132,7 @@ public record RowMeasures(
                 cellHeight);
     }
 
-    /// Room for a role as a word.
+    /// The width of the role badge; 0 if the rows show no role.
     private static double wordWidth(TextMeasure measure, StageScene scene) {
         if (scene.isNamedInHeader()
                 || (!scene.allows(Sign.LEADER) && !scene.allows(Sign.FOLLOWER))) {

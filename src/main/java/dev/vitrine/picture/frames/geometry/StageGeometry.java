@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 import java.util.Collections;
 import java.util.List;
 
-/// The places of the columns and the brokers' cards. They depend on the size of the stage and the
-/// number of things, not on their state, so that nothing moves when a broker dies.
+/// The bounds of the columns and the brokers' cards. They depend on the size of the stage and the
+/// number of brokers and rows, not on their state, so that nothing moves when a broker dies.
 ///
 /// @param clients the left column
 /// @param brokers the middle
@@ -39,8 +39,8 @@ public record StageGeometry(
     private static final double TOP = 18;
     public static final double PADDING = 12;
 
-    /// On a narrow stage: beside the cards for the wires, at their right also for a copy line, and
-    /// between them and the clients.
+    /// The margin beside the cards of a narrow stage, for the wires. The next two constants are the
+    /// right margin with a copy line, and the gap between the cards and the clients.
     private static final double GUTTER = 20;
 
     private static final double GUTTER_WITH_COPY_LINE = 44;
@@ -68,19 +68,22 @@ public record StageGeometry(
     private static final double NARROW_SPACING = 12;
     private static final double NARROW_GAP = 56;
 
-    /// Beside the cards of several brokers, for what goes from one to another.
+    /// The maximum gap at the right of several brokers' cards, for the lines from one broker to
+    /// another.
     private static final double BESIDE_BROKERS = 150;
 
-    /// On a narrower stage, such as one of two, lanes leave only the room for a copy line there.
+    /// On a narrower stage with lanes, such as one of two side by side, the gap at the right is
+    /// only wide enough for a copy line.
     private static final double HALF_STAGE_MAX = 800;
 
     private static final double COPY_LINE = 38;
 
-    /// The side columns that take room. In a lesson a column without clients leaves its room to the
-    /// brokers.
+    /// The side columns that take space. In a lesson, a column without clients leaves its width to
+    /// the brokers.
     ///
-    /// @param hasBatches whether the producers need room for their batches
-    /// @param gapLeftMin the least room at the left of the brokers, like `gapRightMin` at the right
+    /// @param hasBatches whether the producers need space for their batches
+    /// @param gapLeftMin the minimum gap at the left of the brokers, like `gapRightMin` at the
+    ///   right
     /// @param bands null unless the stage is narrow
     public record Sides(
             boolean hasLeft,
@@ -107,15 +110,15 @@ public record StageGeometry(
     /// The heights of the producers above the brokers, and of the consumers below them.
     public record Bands(double above, double below) {}
 
-    /// How much there is to place.
+    /// The amount of content to lay out.
     ///
     /// @param rowsOnCards the number of partitions on each card
     /// @param withFoot whether cards have a last row for internal topics
     /// @param aroundCells the height of a row without its cells at [ZoomLevel#RECORDS]
-    /// @param optional what such a row takes in addition, where there is room
-    /// @param isExplored whether the cards are placed for [ExploredLevels]
+    /// @param optional the extra height that such a row takes if there is space
+    /// @param isExplored whether the cards are laid out for [ExploredLevels]
     /// @param grows whether cells get larger where there is room
-    /// @param controllers those in the [ControllerStrip] above all columns
+    /// @param controllers the number of controllers in the [ControllerStrip] above all columns
     public record Load(
             List<Integer> rowsOnCards,
             boolean withFoot,
@@ -159,7 +162,8 @@ public record StageGeometry(
         }
     }
 
-    /// The top of a card: a line for the name, and one below for what does not fit beside it.
+    /// The top of a card: a line for the name, and a second line for the badges that do not fit
+    /// beside it.
     ///
     /// @param height before the first row
     /// @param nameY the middle of the first line, from the card's top
@@ -177,13 +181,13 @@ public record StageGeometry(
         }
     }
 
-    /// The result is higher than `height` when things would overlap otherwise; the view then
-    /// scrolls.
+    /// Lays out the stage. The result is higher than `height` if the cards do not fit; the view
+    /// then scrolls.
     public static StageGeometry of(ZoomLevel level, double width, double height, Load load) {
         return of(level, width, height, load, 0);
     }
 
-    /// @param gapMin the least room between the producers and the brokers
+    /// @param gapMin the minimum gap between the producers and the brokers
     public static StageGeometry of(
             ZoomLevel level, double width, double height, Load load, double gapMin) {
         double whole = Math.floor(height);

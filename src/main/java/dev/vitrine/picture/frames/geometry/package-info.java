@@ -1,3 +1,3 @@
-/// The places and sizes of the brokers' cards and their rows. Start with [StageGeometry]. The grid
-/// has its own in `picture.frames.grid`.
+/// The positions and sizes of the brokers' cards and their rows. Start with [StageGeometry]. The
+/// grid has its own geometry in `picture.frames.grid`.
 package dev.vitrine.picture.frames.geometry;

@@ -27,10 +27,10 @@ import java.util.List;
 /// Draws the network of the brokers below their columns. Each broker has a plug, which cuts it off
 /// or reconnects it.
 record BrokerNetwork(Grid grid) {
-    /// What it takes from the height of the columns.
+    /// The height that the network takes from the brokers' columns.
     static final double HEIGHT = 22;
 
-    /// Between the wires of two sides of a split network.
+    /// The vertical distance between the wires of two sides of a split network.
     private static final double LEVEL = 5;
 
     private static final int LEVELS_MAX = 3;
@@ -62,8 +62,8 @@ record BrokerNetwork(Grid grid) {
         }
     }
 
-    /// The brokers that can still reach each other. One that is cut off from all has its open plug
-    /// instead, and counts for the side of its neighbour.
+    /// Splits the brokers into sides that can still reach each other. A broker that is cut off from
+    /// all others counts for its neighbour's side, because its open plug shows the cut.
     private List<List<Integer>> sides() {
         Snapshot now = grid.model().scene().snapshot();
         List<List<Integer>> sides = new ArrayList<>();
@@ -90,7 +90,8 @@ record BrokerNetwork(Grid grid) {
         return sides;
     }
 
-    /// Each side has a level of its own, because its brokers need not be neighbours.
+    /// Draws the wire of one side. Each side has its own level, because its brokers need not be
+    /// neighbours.
     private void wire(List<Integer> side, double y, double lower) {
         DoubleSummaryStatistics xs =
                 side.stream()
@@ -104,7 +105,7 @@ record BrokerNetwork(Grid grid) {
         }
     }
 
-    /// Two strokes between neighbours on different sides.
+    /// Draws two strokes that mark the split between neighbours on different sides.
     private void gap(double x, double y) {
         Box box = new Box(x - 2 * PLUG, y - 2 * PLUG - 2, 4 * PLUG, 3 * PLUG);
         for (double at : List.of(x - PLUG / 2, x + PLUG / 2)) {
@@ -118,7 +119,8 @@ record BrokerNetwork(Grid grid) {
                         SignMeaning.ofWords(Colour.DANGER_TEXT));
     }
 
-    /// It does when the majority is lost, or when a fault meets brokers of which only some vote.
+    /// Whether to mark the voters: when the network is split, when the majority is lost, or when a
+    /// broker is in trouble and only some brokers vote.
     private boolean mattersWhoVotes(boolean isSplit) {
         StageScene scene = grid.model().scene();
         List<NodeView> brokers = grid.frame().brokers();

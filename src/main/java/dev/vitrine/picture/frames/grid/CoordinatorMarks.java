@@ -21,7 +21,7 @@ import java.util.List;
 record CoordinatorMarks(Grid grid) {
     private static final double ABOVE_EDGE = 13;
 
-    /// From a group's column to that of a broker.
+    /// The route from a group's column to that of a broker.
     static Route route(GridFrame frame, GridFrame.GroupPlace group, int broker) {
         Box line = line(frame, broker);
         return Route.through(
@@ -52,7 +52,8 @@ record CoordinatorMarks(Grid grid) {
         }
     }
 
-    /// It passes behind words.
+    /// Draws the dotted wire from the mark to each of its groups, with gaps for the labels on its
+    /// way.
     private void wire(SignMeaning mark, int broker) {
         for (GridFrame.GroupPlace group : grid.frame().groups()) {
             if (mark.isAbout(new Subject.OfGroup(group.readers().name()))) {

@@ -19,7 +19,7 @@ import java.util.List;
 /// Draws the wires on which the followers of a row copy. They run right below the cells. A wire
 /// that a fault stops leaves that lane, and ends at a bar before its follower.
 record CopyWires(Grid grid) {
-    /// From the cells to the lane.
+    /// The distance from the cells to the lane.
     static final double BELOW = 3;
 
     private static final double WIDTH = 1.5;
@@ -123,7 +123,7 @@ record CopyWires(Grid grid) {
                         SignMeaning.ofWords(Colour.DANGER_TEXT, replica));
     }
 
-    /// It has gaps for the texts on its way.
+    /// Draws a horizontal wire between two x positions, with gaps for the labels on its way.
     private void lane(GridRow row, double one, double other, double y, Shape.Dash dash) {
         for (Box part :
                 grid.placer().taken().freeParts(Math.min(one, other), Math.max(one, other), y)) {

@@ -29,7 +29,7 @@ import java.util.Map;
 /// then lets the placer draw the notes.
 ///
 /// @param below gets the columns, which lie below the wires
-/// @param logs has the layer for cells and words
+/// @param logs has the layer for cells and labels
 public record Grid(
         GridModel model, GridFrame frame, DrawingBuilder below, StageLogs logs, Placer placer) {
 
@@ -47,7 +47,7 @@ public record Grid(
         return logs.palette();
     }
 
-    /// @return for the [GridWires]
+    /// @return the visible offsets of each row, for the [GridWires]
     public RowWindows draw() {
         as("racks", this::racks);
         if (model.joinsBrokers()) {

@@ -3,7 +3,7 @@ package dev.vitrine.picture.frames.grid;
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.picture.shapes.DrawnElement;
 
-/// What a click in the grid asks for.
+/// The command of a button in the grid.
 public sealed interface GridButton extends DrawnElement.Value {
 
     /// Scrolls a log.
@@ -13,9 +13,11 @@ public sealed interface GridButton extends DrawnElement.Value {
         public static final long NEWEST = -1;
     }
 
-    /// Back from the picture of one partition to the grid.
+    /// Returns from the picture of one partition to the grid.
     record Close() implements GridButton {}
 
-    /// @param rows below zero for upwards
+    /// Scrolls the grid.
+    ///
+    /// @param rows negative for upwards
     record Scroll(int rows) implements GridButton {}
 }

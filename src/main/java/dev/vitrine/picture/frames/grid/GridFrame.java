@@ -31,13 +31,15 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Where the rows and columns of the grid are. That depends on the size of the stage and on the
-/// number of things, not on their state. So nothing moves when a broker dies or a member leaves.
+/// The layout of the grid: the bounds of its rows and columns. They depend on the size of the stage
+/// and on the number of brokers, partitions and groups, not on their state. So nothing moves when a
+/// broker dies or a member leaves.
 public final class GridFrame {
 
     static final double GAP = 6;
 
-    /// From the left edge to the names of the rows, for the line that joins a topic's rows.
+    /// The distance from the left edge to the names of the rows, for the line that joins a topic's
+    /// rows.
     static final double BUS = 12;
 
     static final double RACK = 22;
@@ -50,7 +52,8 @@ public final class GridFrame {
     private static final double TALL_FOOT = 42;
     private static final double LABEL_MIN = 90;
 
-    /// A narrow stage has only the numbers of the rows, and a line for the name of each topic.
+    /// The width of the row labels on a narrow stage. It shows only partition numbers, with the
+    /// topic's name in a separate line.
     private static final double NUMBERS = 16;
 
     private static final double LABEL_SHARE_MAX = 0.16;
@@ -59,13 +62,14 @@ public final class GridFrame {
     private static final double GROUP_GAP = 12;
     private static final int GROUP_COLUMNS_MAX = 4;
 
-    /// Groups get no more columns once a broker would be narrower.
+    /// The minimum width of a broker's column at which the groups may get a further column.
     private static final double BROKER_GOOD = 56;
 
     private static final double GROUP_MAX = 200;
     private static final double GROUP_GOOD = 150;
 
-    /// Groups give up width before a broker's column gets narrower, or the shared one.
+    /// Groups shrink before a broker's column gets narrower than this. The next constant is the
+    /// same limit for the shared column.
     private static final double BROKER_WIDE = 196;
 
     private static final double SHARED_WIDE = 420;
@@ -81,11 +85,15 @@ public final class GridFrame {
     private static final double DOT = 14;
     private static final double BROKER_MIN = 26;
 
-    /// @param rows the visible ones that it covers
-    /// @param foot the place of its consumers without a partition
+    /// The bounds of a group's frame.
+    ///
+    /// @param rows the visible rows that the frame covers
+    /// @param foot the area for the group's consumers without a partition
     record GroupPlace(GridGroup readers, Box frame, double head, List<GridRow> rows, Box foot) {}
 
-    /// @param y the middle of the line for its name
+    /// The visible rows of a topic.
+    ///
+    /// @param y the middle of the line for the topic's name
     record TopicPlace(TopicView topic, double y, List<GridRow> rows) {}
 
     private final GridModel model;
@@ -93,13 +101,13 @@ public final class GridFrame {
     private final RowSizes sizes;
     private final int columnsMax;
 
-    /// The columns for groups that are there even before their groups.
+    /// The number of group columns that are reserved even before their groups exist.
     private final int columnsKept;
 
     private final List<NodeView> brokers;
     private final double labelWidth;
 
-    /// Between the columns of brokers, and around their racks.
+    /// The total width of the gaps between the brokers' columns and around their racks.
     private final double brokerGaps;
 
     private final Map<Integer, Box> columns = new LinkedHashMap<>();
@@ -152,7 +160,7 @@ public final class GridFrame {
 
     // ---- widths --------------------------------------------------------------------------------
 
-    /// Empty if racks are not shown.
+    /// The broker's rack; empty if racks are not shown.
     String rack(NodeView node) {
         return model.scene().allows(Sign.RACK) && !model.joinsBrokers() ? node.rack() : "";
     }
@@ -222,7 +230,8 @@ public final class GridFrame {
 
     // ---- heights -------------------------------------------------------------------------------
 
-    /// All rows are large if they fit, unless that takes the marks from those that a lesson names.
+    /// Chooses the large rows and their height. All rows are large if they fit, unless the rows
+    /// that a lesson refers to would then lose their marks.
     private RowSizes sizes() {
         StageScene scene = model.scene();
         ReferencedRows named = new ReferencedRows(scene);
@@ -268,7 +277,7 @@ public final class GridFrame {
             lines = GridLine.of(model, id -> !kept.contains(id));
         }
         room = room(heights);
-        // A row that the user selects stays in its place, because the thin ones have left room for
+        // A row that the user selects keeps its position, because the thin rows have left space for
         // it.
         return isLesson
                 ? room.with(RowSizes.ofLesson(named, room), 0)
@@ -317,14 +326,15 @@ public final class GridFrame {
         return area.bottom() - foot() - rowsTop();
     }
 
-    /// The room above the rows of a topic that is not the first one in the view.
+    /// The space above the rows of a topic that is not the first one in view.
     private double before(int topic) {
         return spans.beginAt(topic)
                 ? BETWEEN_TOPICS + footBefore(topic)
                 : hasHeadings() ? FOOT - 2 : GAP;
     }
 
-    /// That of the groups that end before a topic. A lesson keeps it also while it is empty.
+    /// The height of the foot of the groups that end before a topic. A lesson reserves it even
+    /// while it is empty.
     private double footBefore(int topic) {
         return model.scene().options().isLesson()
                         || spans.spans().stream()
@@ -340,7 +350,7 @@ public final class GridFrame {
         return !isAllLarge || isCompact() || model.scene().isExplored();
     }
 
-    /// How many rows are in view from one on, at least one.
+    /// How many rows fit into the view, starting at the row `from`; at least one.
     ///
     /// @param step 1 for downwards, -1 for upwards
     private int fitting(int from, int step) {
@@ -422,7 +432,7 @@ public final class GridFrame {
         }
     }
 
-    /// @return the lower edge of the last one
+    /// Positions the visible rows, and returns the bottom of the last.
     private double placeRows() {
         double y = rowsTop();
         for (int i = first; i < first + shown; i++) {
@@ -492,7 +502,7 @@ public final class GridFrame {
         return area.x();
     }
 
-    /// From left to right.
+    /// The brokers in the order of their columns, from left to right.
     List<NodeView> brokers() {
         return brokers;
     }
@@ -516,7 +526,7 @@ public final class GridFrame {
         return new Box(area.right() - width, top(), width, area.bottom() - top());
     }
 
-    /// The place of a replica's cells.
+    /// The bounds of a replica's cells.
     public Box cells(GridRow row, int broker) {
         if (row.isSpread()) {
             return row.spreadBroker() == broker
@@ -545,12 +555,12 @@ public final class GridFrame {
         return groups;
     }
 
-    /// Those in view, from top to bottom.
+    /// The rows in view, from top to bottom.
     public List<GridRow> rows() {
         return topics.stream().flatMap(topic -> topic.rows.stream()).toList();
     }
 
-    /// Null if it is not in view.
+    /// The row of a partition; null if it is not in view.
     @Nullable GridRow row(TopicPartition id) {
         return rows.get(id);
     }
@@ -586,8 +596,8 @@ public final class GridFrame {
         return shown < lines.size();
     }
 
-    /// How much it shows, from 0 on: all rows, the records of those that a lesson needs, and a line
-    /// for their marks.
+    /// Ranks the grid's detail from 0 to 3. It counts, in this order: all rows are in view, the
+    /// rows that the lesson needs show records, and those rows have a line for marks.
     public int detail() {
         ReferencedRows named = new ReferencedRows(model.scene());
         List<TopicPartition> needed =

@@ -15,11 +15,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.DoubleFunction;
 
-/// A group, or consumers without one that read different partitions.
+/// The content of one consumer column in the grid: a group, or consumers without a group that read
+/// different partitions.
 ///
 /// @param titles the longest first
-/// @param element of its frame, at any place
-/// @param rank the higher it is, the longer it keeps a column on a narrow stage
+/// @param element of its frame, without bounds yet
+/// @param rank the higher it is, the longer the group keeps a column when the width is short
 /// @param notes beside its title
 /// @param clients the names of its consumers
 /// @param rows for each partition that it reads
@@ -36,13 +37,17 @@ public record GridGroup(
         Map<TopicPartition, Assignment> rows,
         List<Member> spare) {
 
-    /// @param element of its card, at any place
-    /// @param isHere whether it runs
-    /// @param isReferenced whether a text refers to it
+    /// The content of a consumer's card.
+    ///
+    /// @param element of its card, without bounds yet
+    /// @param isHere whether the consumer runs
+    /// @param isReferenced whether a text refers to the consumer
     /// @param notes the most important first
-    /// @param parts of its card, by its width. One that has room replaces the note with its id
-    /// @param names one, or those of all members that read its rows together
-    /// @param client its id; empty for several, and for one that has not started
+    /// @param parts of its card, for a given width. A part that fits replaces the note with the
+    ///   same id
+    /// @param names the consumer's name, or the names of all members that read the card's rows
+    ///   together
+    /// @param client the client id; empty for several consumers, and for one that has not started
     public record Member(
             List<String> names,
             String client,
@@ -59,11 +64,11 @@ public record GridGroup(
         }
     }
 
-    /// What a group says in the row of a partition.
+    /// The content of a group's column in the row of one partition.
     ///
-    /// @param owner null for nobody
-    /// @param unowned says that nobody reads it
-    /// @param notes its lag, and where it came from
+    /// @param owner null if the partition is unowned
+    /// @param unowned the note that nobody reads the partition
+    /// @param notes the partition's lag, and its former owner
     public record Assignment(@Nullable Member owner, Note unowned, List<Note> notes) {}
 
     boolean reads(TopicView topic) {

@@ -43,10 +43,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Says for each column of readers in the grid who reads which partition, and how far.
+/// Builds the content of the grid's consumer columns: which consumer reads which partition, and how
+/// far it has come.
 record GridGroups(StageScene scene, Highlight highlight, ClientSummary summary) {
 
-    /// The elements get their places in the grid.
+    /// Placeholder bounds for elements that the grid positions later.
     static final Box NOWHERE = new Box(0, 0, 0, 0);
 
     /// The groups in the order of their arrival, and then the consumers without one.
@@ -220,7 +221,8 @@ record GridGroups(StageScene scene, Highlight highlight, ClientSummary summary) 
         return client.isHere() || client.member() != null ? 1 : 0;
     }
 
-    /// It reads what it has fetched lately, and commits nothing.
+    /// The column of a consumer without a group. Its rows are the partitions that it has fetched
+    /// recently, and it commits nothing.
     private GridGroup alone(StageClient client) {
         Member member = members().of(client);
         Subject subject = new Subject.OfClient(client.name());
@@ -254,7 +256,8 @@ record GridGroups(StageScene scene, Highlight highlight, ClientSummary summary) 
                 hasRow ? List.of() : List.of(member));
     }
 
-    /// Without a commit, only its fetches show how far it has come.
+    /// The note with a consumer's fetch position. Without commits, only its fetches show its
+    /// progress.
     private List<Note> position(StageClient client, TopicPartition id) {
         FetchPosition reading = scene.snapshot().usage().reading(client.name(), id);
         return reading == null || !scene.shows(Sign.LAG)

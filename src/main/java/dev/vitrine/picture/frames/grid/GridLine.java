@@ -8,7 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/// What a row of the grid stands for: one partition, or the empty partitions of a large topic.
+/// The content of one row of the grid: one partition, or the empty partitions of a large topic
+/// folded together.
 record GridLine(TopicView topic, int topicIndex, List<PartitionView> partitions) {
 
     /// A topic with more partitions may fold.

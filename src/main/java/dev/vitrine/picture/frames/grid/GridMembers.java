@@ -37,7 +37,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// Says what the card of a consumer in the grid has.
+/// Builds the content of the consumers' cards in the grid.
 record GridMembers(StageScene scene, Highlight highlight, ClientSummary summary) {
 
     Member of(StageClient client) {
@@ -91,7 +91,8 @@ record GridMembers(StageScene scene, Highlight highlight, ClientSummary summary)
                 Handle.of(scene, view));
     }
 
-    /// What free play says about a consumer where its card has room.
+    /// The notes that free play adds to a consumer's card if they fit: isolation level, stale
+    /// metadata and throttling.
     private List<Note> internals(StageClient client) {
         Subject subject = new Subject.OfClient(client.name());
         List<Note> all = new ArrayList<>();
@@ -122,11 +123,12 @@ record GridMembers(StageScene scene, Highlight highlight, ClientSummary summary)
         return all;
     }
 
-    /// What it got. A bare number would read as a lag.
+    /// The notes on the records that the consumer received. They omit the bare number, which would
+    /// look like a lag.
     private List<Note> received(StageClient client, @Nullable ClientState state) {
         Subject subject = new Subject.OfClient(client.name());
 
-        // The number could be the answer.
+        // The count could reveal the answer to an open question.
         if (scene.options().answers().isOpen()
                 || state == ClientState.IDLE
                 || !scene.details().ofClient(client.name())) {
@@ -176,7 +178,8 @@ record GridMembers(StageScene scene, Highlight highlight, ClientSummary summary)
                 List.of());
     }
 
-    /// The members of a share group read a partition together, so they have one card.
+    /// The card of a partition's owner; null if it has none. The members of a share group read a
+    /// partition together, so they get one merged card.
     @Nullable Member owner(GroupHead head, List<Member> members) {
         boolean isLesson = scene.options().isLesson();
         if (members.size() <= 1) {
@@ -225,7 +228,8 @@ record GridMembers(StageScene scene, Highlight highlight, ClientSummary summary)
                 List.of());
     }
 
-    /// The log says who holds which record, and the card has no line for each.
+    /// Replaces several notes on held records by one count. The card has no line for each, and the
+    /// log shows which member holds which record.
     private void countHolders(List<Note> notes, String id, SignMeaning meaning) {
         List<Note> holds =
                 notes.stream().filter(note -> note.meaning().sign() == Sign.HOLDS).toList();

@@ -25,10 +25,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// What the grid shows, without pixels.
+/// The content of the grid, without positions.
 ///
-/// @param readers those that get a column
-/// @param visitors the clients that get only room that is left
+/// @param readers the groups and lone consumers that get a column
+/// @param visitors the clients that get only leftover space
 /// @param joinsBrokers whether all brokers share one column, which has only the leaders' logs
 public record GridModel(
         StageScene scene,
@@ -38,8 +38,8 @@ public record GridModel(
         List<GridGroup> readers,
         List<StageClient> visitors,
         boolean joinsBrokers) {
-    /// The followers give way in a chapter that refers to records or offsets, and never to a
-    /// broker.
+    /// Builds the model. The brokers share one column without followers in a chapter that refers to
+    /// records or offsets and never to a broker.
     public static GridModel of(ClientSummary clients, Highlight highlight) {
         StageScene scene = clients.scene();
         boolean joins =
@@ -66,8 +66,9 @@ public record GridModel(
                 joins);
     }
 
-    /// Removes their columns from `readers`. Where nobody else is, the first visitor has the usual
-    /// place.
+    /// Returns the visitors, and removes their columns from `readers`. If all columns belong to
+    /// visitors, the first keeps its column. Visiting producers keep their cards if there is no
+    /// other producer.
     private static List<StageClient> takeVisitors(StageScene scene, List<GridGroup> readers) {
         Visitors visitors = new Visitors(scene);
         List<GridGroup> visiting =
@@ -95,7 +96,8 @@ public record GridModel(
                 .toList();
     }
 
-    /// A running reader without a group never commits. It is no visitor for that reason.
+    /// Whether the column has a running consumer without a group. Such a consumer never commits,
+    /// and that must not make it a visitor.
     private static boolean readsAlone(GridGroup column, StageScene scene) {
         return !column.rows().isEmpty()
                 && column.clients().stream()
@@ -103,11 +105,11 @@ public record GridModel(
                         .anyMatch(each -> each != null && each.isHere() && each.group().isEmpty());
     }
 
-    /// The groups whose marks the leader's log has. At most one of them is a consumer group, with a
-    /// flag and ticks: the one that the text names, or the selected one, or the only one.
+    /// The groups whose marks the leader's log shows. At most one of them is a consumer group, with
+    /// a flag and ticks: the one that the text names, or the selected one, or the only one.
     List<GroupView> marked(TopicPartition id) {
-        // At rest, the bar in a group's column says how far it has come. It cannot show the locks
-        // of a share group.
+        // At rest, the bar in a group's column shows its progress. A bar cannot show the locks of a
+        // share group.
         List<GroupView> shown =
                 scene.shownGroups().shown(id).stream()
                         .filter(group ->
@@ -205,7 +207,8 @@ public record GridModel(
                                             .distinct()
                                             .count());
         }
-        // A group that comes to share a column would move the rows.
+        // Reserve a column for each of two groups, because a group that later shared a column would
+        // move the rows.
         long groups =
                 scene.chapterNeeds().consumers().stream()
                         .filter(plan ->
@@ -229,7 +232,7 @@ public record GridModel(
         return scene.options().explains(term);
     }
 
-    /// In a lesson the selection is no news.
+    /// Whether to draw a subject as selected; never in a lesson.
     boolean isSelected(Subject thing) {
         return !scene.options().isLesson()
                 && (thing instanceof Subject.OfReplica replica

@@ -8,10 +8,11 @@ import dev.vitrine.picture.shapes.DrawingBuilder;
 import java.util.Comparator;
 import java.util.List;
 
-/// The lines of one row. A thin row has only its log, and both lanes run through its middle.
+/// The vertical positions of the lines in one row. A thin row has only its log, and both lanes run
+/// through its middle.
 ///
 /// @param partitions one, unless the row is folded
-/// @param parts count only if it is large
+/// @param parts the heights of the row's parts; used only if the row is large
 public record GridRow(
         List<PartitionView> partitions,
         double top,
@@ -69,7 +70,7 @@ public record GridRow(
                 : line(column, top + Math.floor((height - thin) / 2), thin);
     }
 
-    /// The first line for words.
+    /// The first line for labels.
     Box words(Box column) {
         return isLarge ? line(column, laneIn() + 2, LINE) : cells(column);
     }
@@ -78,7 +79,8 @@ public record GridRow(
         return isLarge ? line(column, bottom() - LINE - 4, LINE) : cells(column);
     }
 
-    /// The small cells of a replica in a row that is spread, and the line for words below them.
+    /// The bounds of a replica's small cells in a spread row. The next method gives the line for
+    /// labels below them.
     Box band(Box column) {
         return line(column, start() + 2, LINE);
     }

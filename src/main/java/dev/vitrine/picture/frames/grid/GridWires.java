@@ -37,15 +37,16 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// The wires of the grid, and the routes of what travels on them. A producer's wire leads to a line
-/// that joins the rows of its topic. From there a record travels along its row.
+/// The wires of the grid, and the routes of the records and answers that travel on them. A
+/// producer's wire leads to a line that joins the rows of its topic. From there a record travels
+/// along its row.
 public final class GridWires implements Routes {
 
     private static final double WIDTH = 2;
     private static final double GUIDE_SHARE = 0.3;
     private static final double SHARE = 0.85;
 
-    /// From the edge of a leader's cells to its wires.
+    /// The distance from the edge of a leader's cells to its wires.
     private static final double INSET = 3;
 
     /// At rest a wire is thin and grey.
@@ -58,7 +59,7 @@ public final class GridWires implements Routes {
 
     /// A producer with a card.
     ///
-    /// @param topics those that it writes to
+    /// @param topics the topics that the producer writes to
     /// @param isRefused whether its wire ends at a barrier
     public record Writer(String name, Box card, List<String> topics, boolean isRefused) {}
 
@@ -184,7 +185,7 @@ public final class GridWires implements Routes {
                 topic.rows().getLast().laneIn());
     }
 
-    /// A thin row has one thin line, which leads the eye from its number to its readers.
+    /// Draws the single thin line of a thin row, from the row's number to its consumers.
     private void guide(DrawingBuilder drawing, GridRow row, boolean isWritten) {
         double y = row.laneIn();
         if (isWritten) {
@@ -215,8 +216,8 @@ public final class GridWires implements Routes {
                 .toList();
     }
 
-    /// Producers share the lane of a row. One that is cut off while others get through has a lane
-    /// above it.
+    /// Draws the producers' wires in a large row. They share one lane. A producer that is cut off
+    /// while others get through has a lane above it.
     private void lanesIn(
             DrawingBuilder drawing,
             Placer placer,
@@ -290,7 +291,8 @@ public final class GridWires implements Routes {
         }
     }
 
-    /// The wire of each group starts at the broker from which its member fetches.
+    /// Draws the consumers' wires of a row. The wire of each group starts at the broker from which
+    /// its member fetches.
     private void lanesOut(DrawingBuilder drawing, Placer placer, WireMarks marks, GridRow row) {
         double y = row.laneOut() - (row.isLarge() ? 1 : 0);
         Map<Integer, Double> ends = new TreeMap<>();
@@ -328,7 +330,7 @@ public final class GridWires implements Routes {
                     && model.scene().shownGroups().shown(row.partition().id()).size() <= 1) {
                 wireStarts.put(row.partition().id(), turn.x());
             }
-            // It comes last, so that it takes no room from the marks right above it.
+            // Draw the wire last, so that it takes no space from the marks right above it.
             placer.addLast(() -> {
                 ShapeKey key = ShapeKey.ofWire("", false, row.partition().id(), node);
                 drawing.add(key, path(List.of(turn, new Point(end, y)), paint, Shape.Dash.SOLID));
@@ -350,8 +352,8 @@ public final class GridWires implements Routes {
         return owner != null && owner.isHere() ? owner : null;
     }
 
-    /// The offset that the group with marks reads next. Without one, it is the high watermark,
-    /// because nobody reads beyond it.
+    /// The offset that the group with marks reads next. Without such a group it is the high
+    /// watermark, because no consumer reads beyond that.
     private long readOffset(PartitionView partition, int node) {
         for (GroupView group : model.marked(partition.id())) {
             GroupProgress progress =
@@ -368,12 +370,12 @@ public final class GridWires implements Routes {
         return log == null ? 0 : log.highWatermark();
     }
 
-    /// The gap before an offset, or the nearest one in view.
+    /// The x of the gap before an offset, or of the nearest gap in view.
     private static double before(OffsetWindow window, long offset) {
         return window.edge(Math.clamp(offset, window.from(), window.to()));
     }
 
-    /// The part of a wire between its lane and the cells. It ends before the first words on its
+    /// The part of a wire between its lane and the cells. It ends before the first label on its
     /// way.
     private static Shape towards(TakenPlaces taken, Point turn, double goal, Paint paint) {
         double y = goal;
@@ -428,8 +430,8 @@ public final class GridWires implements Routes {
                 dash);
     }
 
-    /// The place of the last record of a broker's log, or of one of the next records, as far as the
-    /// row has places.
+    /// The bounds of the cell `after` positions past the last record of a broker's log, limited to
+    /// the visible cells. For a thin row, the left edge of its cells.
     private Box last(GridRow row, int broker, int after) {
         Box cells = frame.cells(row, broker);
         if (!row.isLarge()) {
@@ -499,7 +501,8 @@ public final class GridWires implements Routes {
         return way;
     }
 
-    /// Where a record leaves a large row. If that is not known, it is the last record.
+    /// The x at which a record leaves a large row for a consumer. If that is not known, it is the x
+    /// of the last record.
     private double firstUnread(GridRow row, int broker) {
         double last = last(row, broker, 0).x();
         return broker == row.partition().leader()
@@ -525,7 +528,7 @@ public final class GridWires implements Routes {
                 .orElse(null);
     }
 
-    /// Their lane lies right below the cells.
+    /// Copies travel on a lane right below the cells.
     @Override
     public @Nullable Route ofCopies(int leader, int follower, TopicPartition id) {
         GridRow row = frame.row(id);
@@ -569,7 +572,7 @@ public final class GridWires implements Routes {
                 && model.scene().details().ofStage();
     }
 
-    /// From a group to the broker that coordinates it.
+    /// The route from a group to the broker that coordinates it.
     @Override
     public @Nullable Route toCoordinator(String group, int broker) {
         return frame.groups().stream()

@@ -20,7 +20,7 @@ import dev.vitrine.picture.shapes.DrawnElement;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/// How far a group is in a partition, as offsets on a bar.
+/// A group's progress in a partition, as offsets on a bar.
 ///
 /// @param logStart the records before it are deleted
 /// @param read the group has read the records before it; -1 if that is not known
@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 ///   `end`
 /// @param end the high watermark
 /// @param missed the deleted records that the group never got
-/// @param span how many offsets the bar has room for. On a longer log it shows the last ones
+/// @param span how many offsets the bar covers. Of a longer log it shows the last offsets
 public record GroupBar(
         String group,
         Subject.OfReplica replica,
@@ -101,8 +101,8 @@ public record GroupBar(
                 .filter(each -> each.group().equals(group.name()) && !each.hasLeft());
     }
 
-    /// One past the last record before an offset that the group is known to have got. Its commit
-    /// can be lower: after a crash, or a reset.
+    /// One past the last offset below `before` that the group is known to have received. The
+    /// committed offset can be lower, after a crash or a reset.
     private static long readUpTo(GridModel model, GroupView group, TopicPartition id, long before) {
         GroupPosition position = model.contents().position(group.name(), id);
         LongStream inApp =
@@ -128,7 +128,7 @@ public record GroupBar(
                 group, replica, logStart, read, committed, heldFrom, end, missed, offsets);
     }
 
-    /// The records that the group could read now.
+    /// The number of records that the group could read now.
     public long unread() {
         return read < 0 ? 0 : Math.max(0, heldFrom - Math.max(read, logStart));
     }
@@ -138,12 +138,13 @@ public record GroupBar(
         return Math.max(0, end - span);
     }
 
-    /// Where an offset is on the bar, or the nearest end.
+    /// The x of an offset on the bar, or the nearest end for an offset outside it.
     public double x(Box bar, long offset) {
         return bar.x() + bar.width() * Math.clamp((double) (offset - first()) / span, 0, 1);
     }
 
-    /// The offset of the log that is nearest to a point. Beside the bar, the offsets go on.
+    /// The offset of the log that is nearest to `x`. The scale continues beyond the ends of the
+    /// bar.
     public long offsetAt(Box bar, double x) {
         return Math.clamp(first() + Math.round((x - bar.x()) / bar.width() * span), logStart, end);
     }

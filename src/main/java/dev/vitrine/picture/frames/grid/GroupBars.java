@@ -34,13 +34,13 @@ final class GroupBars {
     private static final long SPAN_MIN = 50;
     private static final int SPAN_STEP = 5;
 
-    /// In a lesson, so few unread records are no trouble yet.
+    /// In a lesson, up to this many unread records do not cause a bar to appear.
     private static final int CALM_UNREAD_MAX = 4;
 
     private static final double HEIGHT = 12;
     private static final double THIN = 2;
 
-    /// A single record is still seen.
+    /// The minimum width of a part of the bar, so that a single record is still visible.
     private static final double PART_MIN = 2;
 
     /// A lower row has its bar beside its lag, and not above it.
@@ -79,8 +79,10 @@ final class GroupBars {
         return span;
     }
 
-    /// @param inner the width of a member's card, without its padding
-    /// @return the place of a bar that has a line of words below it; null for any other
+    /// Hands the group's bar for one row to the placer.
+    ///
+    /// @param inner the bounds of a member's card, without its padding
+    /// @return the bounds of the bar if it has a line of labels below it; otherwise null
     @Nullable Box add(GridGroup readers, GridRow row, Box inner, Paint on) {
         GroupView group = scene.snapshot().group(readers.name());
         TopicPartition id = row.partition().id();
@@ -126,7 +128,7 @@ final class GroupBars {
                                 line.centreY() - HEIGHT / 2,
                                 line.width() - LAG_WIDTH,
                                 HEIGHT);
-        // What a lesson's text refers to has the first choice of places.
+        // In a lesson the bar has no priority, so that referenced notes are placed first.
         grid.placer()
                 .add(
                         !scene.options().isLesson(),
@@ -235,7 +237,7 @@ final class GroupBars {
                         .with(bar));
     }
 
-    /// Empty if none of the offsets is on the bar.
+    /// The bounds of an offset range on the bar; empty if none of the offsets is on the bar.
     private static Optional<Box> part(GroupBar bar, Box box, long from, long to) {
         double width = Math.max(PART_MIN, bar.x(box, to) - bar.x(box, from));
         return to <= Math.max(from, bar.first())
@@ -263,7 +265,8 @@ final class GroupBars {
                 : tip;
     }
 
-    /// The committed offset stands below the bar, and a trouble above it.
+    /// Adds the bar's notes: the committed offset below the bar, and missed or held-back records
+    /// above it.
     private void words(GroupBar bar, GroupView group, TopicPartition id, Box line, Paint on) {
         Subject[] about = {new Subject.OfGroup(group.name()), bar.replica()};
         String at = id + "-" + group.name();

@@ -45,18 +45,18 @@ final class GroupColumns {
     private static final double RADIUS = 8;
     private static final double LINE = DrawingBuilder.PILL_HEIGHT;
 
-    /// From one place for a line on a card to the next.
+    /// The vertical step between the candidate positions of a line on a card.
     private static final double STEP = 9;
 
     private static final double NAMES_LINE = 15;
 
-    /// The room for a "+3" after a name.
+    /// The width for a "+3" after a name.
     private static final double MORE_WIDTH = 22;
 
     private static final double WASH = 0.05;
     private static final double SPARE_WIDTH_MIN = 62;
 
-    /// What a thin row keeps free for its lag.
+    /// The width that a thin row keeps free for its lag.
     private static final double LAG_WIDTH = 44;
 
     /// The share of a line that a name may take beside a note.
@@ -126,9 +126,10 @@ final class GroupColumns {
         spare(group, group.spare(), inner(place.foot()), on);
     }
 
-    /// A member's first card is the same at the foot of its group and over its rows.
+    /// The shape key of a member's card. Its first card has the same id at the foot of its group
+    /// and over its rows, so that it can move between them.
     ///
-    /// @param place where the card is
+    /// @param place a text that identifies the card's position
     private ShapeKey keyOf(Member member, String place) {
         int before = cards.getOrDefault(member.element().id(), 0);
         return ShapeKey.ofClient(
@@ -158,7 +159,7 @@ final class GroupColumns {
                 place.frame(), Grid.RADIUS, on, edge, group.isSelected() ? 2 : 1, Shape.Dash.SOLID);
     }
 
-    /// A member has the fill of its own trouble, or else that of its group.
+    /// A member's background: the fill of its own trouble, or else that of its group.
     private Paint ground(Member member, GridGroup group) {
         return Paint.of((member.look().isTrouble() ? member.look() : stateOf(group)).fill());
     }
@@ -180,7 +181,7 @@ final class GroupColumns {
         return new Box(box.x() + PADDING, box.y(), box.width() - 2 * PADDING, box.height());
     }
 
-    /// The places for words in one row of a group, the lowest first.
+    /// The candidate places for notes in one row of a group, the lowest first.
     static List<Place> linesOf(GridFrame.GroupPlace place, GridRow row) {
         Box last = row.lastLine(inner(inner(place.frame())));
         return Stream.iterate(last.y(), y -> y >= row.top(), y -> y - STEP)
@@ -222,7 +223,7 @@ final class GroupColumns {
         }
     }
 
-    /// Neighbouring rows with the same owner.
+    /// Draws one card over adjacent rows with the same owner.
     private void run(GridFrame.GroupPlace place, List<GridRow> rows) {
         GridGroup group = place.readers();
         GridRow first = rows.getFirst();
@@ -284,14 +285,14 @@ final class GroupColumns {
         }
     }
 
-    /// The places on a card below the line of the name.
+    /// The candidate places for notes on a card, below the line of the name.
     private List<Place> freeLines(List<GridRow> rows, Box card, Box name, Paint on) {
         Box inner = inner(card);
         List<Place> free = new ArrayList<>();
         for (double y = name.bottom(); y + LINE - 2 <= card.bottom(); y += STEP) {
             free.add(Place.leftIn(new Box(inner.x(), y, inner.width(), LINE - 2), on));
         }
-        // A thin row has its bar at its lower edge, so words stay in its middle.
+        // A thin row has its bar at its lower edge, so notes stay in its middle.
         for (GridRow row : rows) {
             if (!row.isLarge() && !scene.options().isLesson()) {
                 free.removeIf(
@@ -304,9 +305,10 @@ final class GroupColumns {
         return free;
     }
 
-    /// Says that nobody reads a row. A crashed member keeps its rows until its session ends.
+    /// Adds the note that nobody reads a row. A crashed member keeps its rows until its session
+    /// ends.
     ///
-    /// @param places empty if a row above has the words
+    /// @param places empty if a row above already has the note
     private void unread(Assignment row, Box box, List<Place> places) {
         Member owner = row.owner();
         boolean isUnread = owner == null || (!owner.isHere() && row.unowned().isReferenced());
@@ -317,11 +319,10 @@ final class GroupColumns {
         }
     }
 
-    /// The notes and the bar of one row on a card.
+    /// Adds the notes and the bar of one row on a card.
     ///
-    /// @param calm gets the row if it has no bar and no note
-    ///
-    /// @return the bar; null for none
+    /// @param calm gets the row if it has an owner, but no stacked bar and no note
+    /// @return the bounds of the bar if it has a line of labels below it; otherwise null
     private @Nullable Box row(
             GridGroup group,
             GridRow row,
@@ -351,7 +352,7 @@ final class GroupColumns {
         return bar;
     }
 
-    /// @return the width of the name
+    /// Writes the member's name, and returns its width.
     private double name(Member owner, GridRow first, Box line, Paint on) {
         TextStyle style = first.isLarge() ? TextStyle.TITLE : TextStyle.SMALL_STRONG;
         String name =
@@ -409,8 +410,8 @@ final class GroupColumns {
                 + (countsRest && count < names.size() ? " +" + (names.size() - count) : "");
     }
 
-    /// A calm row of a lesson has no bar and no lag. Its name says why the card is so tall. The
-    /// card names all these rows or none: a list without its first row would be wrong.
+    /// In a lesson, writes the partition's name into each row without a bar or a lag, to explain
+    /// why the card is so tall. Names all these rows or none, because a partial list would mislead.
     private void nameRows(List<GridRow> rows, Box inner) {
         if (!scene.options().isLesson() || !scene.options().explains(Term.PARTITION)) {
             return;
@@ -437,11 +438,12 @@ final class GroupColumns {
         });
     }
 
-    /// A part of the card stands where it has room. Otherwise its note does.
+    /// Adds a member's details. Each is drawn as a card part if that fits, and otherwise as a note.
     ///
     /// @param title the line of the name
     /// @param free the lines below it
-    /// @param headEnd below it, what the member has read would seem to be about the bar of one row
+    /// @param headEnd the lowest y for the notes on what the member has read; further down they
+    ///   would seem to refer to the bar of one row
     private void details(Member member, Box title, Box card, List<Place> free, double headEnd) {
         Map<String, CardPart> parts = new HashMap<>();
         member.parts()
@@ -485,15 +487,16 @@ final class GroupColumns {
         return false;
     }
 
-    /// They never take the room of the name. Those without room stand in the next line, if the card
-    /// has one to spare. The menu has the same actions.
+    /// Draws a member's buttons beside its name, without covering the name. Buttons that do not fit
+    /// go to the next line if `hasNextLine`, and are otherwise left out. The menu has the same
+    /// actions.
     ///
     /// @return the rest of the line
     private Box buttons(Member member, Box line, double nameWidth, boolean hasNextLine) {
         List<Handle> all = member.handles();
         int fitting =
                 Math.clamp((long) ((line.width() - nameWidth - 2) / Handle.PITCH), 0, all.size());
-        // Slower and faster stay together.
+        // The buttons "slower" and "faster" stay together.
         int first =
                 fitting == all.size() ? 0 : Math.max(Math.min(2, all.size()), all.size() - fitting);
         double left = Handle.drawAll(drawing, all.subList(first, all.size()), line);
@@ -517,7 +520,7 @@ final class GroupColumns {
         return member.isHere() ? Colour.TEXT : Colour.MUTED;
     }
 
-    /// @return whether it is the member's first card
+    /// Draws the background of a member's card, and returns whether it is the member's first card.
     private boolean card(Member member, GridGroup group, Box box) {
         Paint edge =
                 member.isSelected()
@@ -541,16 +544,15 @@ final class GroupColumns {
         return number == 1;
     }
 
-    /// Side by side, or with long names one below the other. The last place counts those that have
-    /// no room.
+    /// Draws the members without a partition in the group's foot: side by side, or one below the
+    /// other if their names are long. A count at the end stands for the members that do not fit.
     private void spare(GridGroup group, List<Member> byRank, Box foot, Paint on) {
         if (byRank.isEmpty()) {
             return;
         }
         boolean hasTwoLines = foot.height() >= 2 * LINE;
         int places = sparePlaces(byRank, foot);
-        // Those that get a card stand in the order of their names, so that they do not change
-        // places.
+        // The members that get a card are sorted by name, so that they do not swap positions.
         List<Member> members = new ArrayList<>(byRank);
         members.subList(0, Math.min(members.size(), hasTwoLines ? Math.max(2, places) : places))
                 .sort(Comparator.comparing(Member::name));
@@ -601,7 +603,7 @@ final class GroupColumns {
         return Math.max(1, (int) (foot.width() / Math.max(SPARE_WIDTH_MIN, widest + 2 * PADDING)));
     }
 
-    /// @param isNarrow whether it stands beside others
+    /// @param isNarrow whether the card stands beside other cards
     private void spareCard(
             GridGroup group, Member member, Box box, boolean isNarrow, boolean hasTwoLines) {
         card(member, group, box);

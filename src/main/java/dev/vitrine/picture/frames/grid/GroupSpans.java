@@ -7,13 +7,16 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// Which group has which column. Groups of different topics can share one, as in a pipeline.
+/// Assigns the groups to the grid's columns. Groups of different topics can share a column, as in a
+/// pipeline.
 ///
-/// @param hidden those without a column
+/// @param hidden the groups without a column
 record GroupSpans(List<Span> spans, int columns, List<GridGroup> hidden) {
 
-    /// @param first the index of the first topic that its frame covers
-    /// @param last that of the last one
+    /// The frame of one group in a column.
+    ///
+    /// @param first the index of the first topic that the frame covers
+    /// @param last the index of the last such topic
     record Span(GridGroup readers, int column, int first, int last) {}
 
     /// @param inView the groups that read these topics keep their columns longest
@@ -65,7 +68,7 @@ record GroupSpans(List<Span> spans, int columns, List<GridGroup> hidden) {
         return columns;
     }
 
-    /// The frames of a column fill it from top to bottom.
+    /// Stretches the frames of each column, so that they fill it from top to bottom.
     private static List<Span> stretched(List<List<Span>> columns, GridModel model) {
         List<Span> all = new ArrayList<>();
         for (List<Span> column : columns) {

@@ -64,7 +64,7 @@ public record HeldOnLanes(
         }
     }
 
-    /// It comes from the right.
+    /// Draws a held answer, which comes from the right, with the barrier at its left.
     private void answer(Exchange exchange, Box lane) {
         String word = exchange.answer(scene.options());
         String text = "← " + word;

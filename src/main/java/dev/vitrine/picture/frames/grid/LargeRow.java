@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /// The heights of the parts of a large row. From top to bottom it has the lane of the producers, a
-/// line for words, the cells, the lines for marks, and the lane of the consumers.
+/// line for labels, the cells, the lines for marks, and the lane of the consumers.
 ///
 /// @param replicas 0 unless the columns are too narrow for named cells. Then the replicas have
 ///   small cells in a band of this height, and the leader's log lies below it, across all columns
@@ -21,7 +21,7 @@ record LargeRow(double replicas, double cell, LogLines lines) {
     static final double WORDS = 21;
     static final double REPLICAS = 42;
 
-    /// The room for both lanes.
+    /// The height of both lanes together.
     private static final double LANES = 7;
 
     private static final double LINE = 18;
@@ -30,7 +30,7 @@ record LargeRow(double replicas, double cell, LogLines lines) {
     private static final double CELL_WITH_VALUE = 31;
     private static final double CELL_MAX = 40;
 
-    /// What a row gets with more height.
+    /// The parts that a row gains as its height grows, in that order.
     private enum Part {
         FIRST_LINE,
         GOOD_CELL,
@@ -46,7 +46,8 @@ record LargeRow(double replicas, double cell, LogLines lines) {
         TALL_CELL
     }
 
-    /// Wide cells have room for their values and offsets, which saves a line.
+    /// The order of the parts for wide cells. They have space for their values and offsets, which
+    /// saves a line.
     private static final List<Part> OF_WIDE_CELLS =
             List.of(
                     Part.GOOD_CELL,

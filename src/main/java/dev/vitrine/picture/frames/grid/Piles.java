@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
 
 /// Draws the producers' records without an acknowledgement, as a pile at the start of their row.
 record Piles(Grid grid) {
-    /// Beyond this, only the number grows.
+    /// The maximum number of cells in a pile. Beyond it, only the count grows.
     private static final int RECORDS_MAX = 18;
 
     private static final int LINES_MAX = 3;
@@ -52,7 +52,8 @@ record Piles(Grid grid) {
             if (own > 0) {
                 records += own;
                 Subject producer = new Subject.OfClient(client.name());
-                // A text about the producer then means its card, where the records can be read.
+                // If the pile is too small to read, a reference to the producer points at its card
+                // instead, which names the records.
                 if (isReadable(row) || !scene.refersTo(Sign.KEPT, producer)) {
                     about.add(producer);
                 }
@@ -153,8 +154,8 @@ record Piles(Grid grid) {
         }
     }
 
-    /// Below the name and its notes. A low row has one line above its name, and a thin row one
-    /// before its number.
+    /// The area for a row's pile: below the row's name and its notes. A low row has one line above
+    /// its name, and a thin row has one before its number.
     private Box room(GridRow row) {
         Box labels = row.cells(grid.frame().labels());
         boolean isCompact = grid.frame().isCompact();

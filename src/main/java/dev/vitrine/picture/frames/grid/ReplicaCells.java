@@ -46,7 +46,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Draws a replica where its row meets its broker's column. The leader is the strong one of a row.
+/// Draws a replica where its row meets its broker's column. The leader has the strongest colour in
+/// a row.
 final class ReplicaCells {
     private static final double SQUARE_HEIGHT = 24;
     private static final double RADIUS = 5;
@@ -130,7 +131,8 @@ final class ReplicaCells {
         drawing.add(below, CardRows.element(node, partition, signs, whole));
     }
 
-    /// Whether a fault stops only this follower, while its broker is well.
+    /// Whether a fault stops only this follower's fetches, while its broker and the leader's are
+    /// healthy.
     private boolean isHeld(PartitionView partition, NodeView node) {
         NodeView leader = model.scene().snapshot().node(partition.leader());
         return leader != null
@@ -140,7 +142,7 @@ final class ReplicaCells {
                 && new Replication(model.scene(), partition).isStopped(node.id());
     }
 
-    /// The background of a leader's log that lies across all columns. Its tab stands in the
+    /// Draws the background of a leader's log that lies across all columns. Its tab stands in the
     /// leader's column, with small cells like the followers'.
     private void panel(GridRow row, NodeView node) {
         Box all = frame.allBrokers();
@@ -283,7 +285,8 @@ final class ReplicaCells {
         }
     }
 
-    /// Without a legend, the first row says what its plain blocks are.
+    /// The role label for a replica in the first row. It explains the unlabelled replicas while
+    /// there is no legend.
     private Optional<Note> wordOfFirstRow(GridRow row, NodeView node) {
         RoleRule rule = new RoleRule(new Replication(model.scene(), row.partition()));
         boolean isFirst = row.top() == frame.rows().getFirst().top();
@@ -306,7 +309,7 @@ final class ReplicaCells {
         }
     }
 
-    /// The cells, and on the leader the boxes of the segments.
+    /// Draws the cells, and on the leader the boxes of the segments.
     private LogDrawing log(
             GridRow row,
             NodeView node,
@@ -351,7 +354,8 @@ final class ReplicaCells {
                         windows.options(row, cells, window, node.id()));
     }
 
-    /// The arrowheads and buttons at the ends of a log that goes on.
+    /// Draws arrowheads and scroll buttons at each end of a log that has more records than are in
+    /// view.
     private void ends(PartitionView partition, ReplicaView log, Box cells, OffsetWindow window) {
         long start = log.logStartOffset();
         if (log.logEndOffset() > start
@@ -369,7 +373,8 @@ final class ReplicaCells {
         }
     }
 
-    /// What a text says of a group without marks in the log stands in the group's column.
+    /// Adds the referenced notes of groups that have no marks in the log. They stand in the group's
+    /// column, or at the log if the group has no column.
     private void otherGroups(GridRow row, LogDrawing drawn, LinesAroundLog around) {
         TopicPartition id = row.partition().id();
         if (model.scene().options().references().isEmpty()) {
@@ -399,7 +404,8 @@ final class ReplicaCells {
         }
     }
 
-    /// A lesson also has words for the bar on the wire of a copy.
+    /// The signs that other parts of the grid draw, so that the log's marks skip them. In a lesson
+    /// the marks still label the barrier on a copy wire.
     private Set<Sign> drawnElsewhere() {
         if (frame.isCompact()) {
             return Set.of();
@@ -409,7 +415,8 @@ final class ReplicaCells {
                 : Set.of(Sign.NOBODY_READS, Sign.BARRIER);
     }
 
-    /// Without it, logs of different lengths would look alike in a row that has no offsets.
+    /// Labels the last visible offset. Otherwise logs of different lengths would look alike in a
+    /// row without offsets.
     private void lastOffset(LogDrawing drawn, Box line, Subject replica) {
         OffsetWindow window = drawn.track().window();
         long last = Math.min(window.to(), drawn.row().log().logEndOffset()) - 1;
@@ -429,7 +436,8 @@ final class ReplicaCells {
         }
     }
 
-    /// A copy that has fallen behind would seem to have only the records that are in view.
+    /// Adds a note on how many records a dead broker's replica has and lacks. Otherwise it would
+    /// seem to have only the records in view.
     private void fallenBehind(
             PartitionView partition,
             ReplicaView log,
@@ -438,7 +446,7 @@ final class ReplicaCells {
             double x,
             boolean seemsEmpty) {
         long behind = partition.logEnd() - log.logEndOffset();
-        // A running follower has a note for that.
+        // A running follower already has a note on its lag.
         if (behind > 0 && !node.isUp() && !model.scene().snapshot().isWatched()) {
             Paint on = grid.ground(node);
             String whole =
@@ -501,7 +509,8 @@ final class ReplicaCells {
         }
     }
 
-    /// An empty place means no replica, so a replica without visible records has an outline.
+    /// Draws a dotted outline for a replica without visible records, because a blank area means
+    /// that there is no replica.
     private void noRecords(NodeView node, Box cells) {
         Paint edge = Paint.of(node.isUp() ? Colour.FAINT : Colour.DEAD_BORDER);
         drawing.add(new Shape.Plate(cells, RADIUS, null, edge, 1, Shape.Dash.DOTTED));

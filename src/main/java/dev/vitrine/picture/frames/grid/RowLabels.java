@@ -27,8 +27,8 @@ import java.util.List;
 import java.util.function.DoubleFunction;
 import java.util.stream.Stream;
 
-/// Writes the names at the left of the rows. A large row has the whole name of its partition, and a
-/// thin row has its number below the name of the topic.
+/// Draws the labels at the left of the grid's rows. A large row has the whole name of its
+/// partition, and a thin row has its number below the name of the topic.
 record RowLabels(Grid grid) {
 
     static final TextStyle STYLE = TextStyle.STRONG;
@@ -36,7 +36,8 @@ record RowLabels(Grid grid) {
     private static final Paint ON = Paint.of(Colour.STAGE);
     private static final double LINE = 16;
 
-    /// Keeps the number of a row from reading as a part of the words before it.
+    /// The gap between a note and the row's label, so that the partition number does not read as a
+    /// part of the note.
     private static final double APART = 14;
 
     void draw() {
@@ -117,7 +118,8 @@ record RowLabels(Grid grid) {
         if (!row.isLarge() || grid.frame().isCompact()) {
             text = Integer.toString(id.partition());
         } else if (grid.model().explains(Term.PARTITION)) {
-            // Digits differ in width, and all rows of a topic are to be cut at the same letter.
+            // Digits differ in width. Measure each as a 4, so that all rows of a topic cut its name
+            // at the same letter.
             String number = "-" + id.partition();
             double room = cells.width() - drawing.width(number.replaceAll("\\d", "4"), STYLE);
             text = drawing.fitName(id.topic(), room, STYLE) + number;
@@ -188,7 +190,7 @@ record RowLabels(Grid grid) {
         }
     }
 
-    /// At the right edge of the column.
+    /// Draws a label right-aligned in the label column, and returns its bounds.
     private Box write(String text, double y, Colour colour) {
         double x = grid.frame().labels().right() - grid.above().width(text, STYLE);
         Shape.Label label = grid.above().line(x, y, text, STYLE, Paint.of(colour), ON);
@@ -196,7 +198,10 @@ record RowLabels(Grid grid) {
         return label.box();
     }
 
-    /// On a narrow stage it lies across the brokers' columns.
+    /// Draws a title in the label column, or in a compact grid as a badge across the brokers'
+    /// columns.
+    ///
+    /// @param fitted shortens the title to a given width
     private Box title(DoubleFunction<String> fitted, double y, Colour colour) {
         Box column = grid.frame().labels();
         return grid.frame().isCompact()

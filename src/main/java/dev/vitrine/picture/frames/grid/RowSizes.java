@@ -10,25 +10,26 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Which rows of the grid are large, and how tall both kinds are.
+/// The partitions that get a large row in the grid, and the heights of large and thin rows.
 record RowSizes(Set<TopicPartition> large, LargeRow parts, double largePitch, double thinPitch) {
     static final double THIN_MIN = 16;
     private static final double THIN_GOOD = 22;
     private static final double THIN_MAX = 30;
 
-    /// Around a large row that has all its parts.
+    /// The most extra height of a large row that has all its parts.
     private static final double PADDING = 22;
 
-    /// What the rows have to share.
+    /// The height that all rows share.
     ///
-    /// @param rows how many there are, with those that the chapter will add
-    /// @param sizes from [LargeRow#sizes]
+    /// @param rows the number of rows, including those that the chapter will add
+    /// @param sizes the possible sizes of a large row, from [LargeRow#sizes]
     record Room(double height, int rows, List<LargeRow> sizes) {
         private double pitch(int large, double thin) {
             return Math.floor((height - (rows - large) * thin) / Math.max(1, large));
         }
 
-        /// A single large row gets its spare line, unless only that would make the grid scroll.
+        /// The height of a single large row. The row gets its spare line, unless only that line
+        /// would make the grid scroll.
         private double alone(double free, double good) {
             double roomy = LargeRow.withSpare(sizes);
             return free < good && roomy < height / 2 ? roomy : Math.clamp(free, good, roomy);
@@ -42,7 +43,9 @@ record RowSizes(Set<TopicPartition> large, LargeRow parts, double largePitch, do
             return pitch(large, THIN_MIN) >= LargeRow.good(sizes);
         }
 
-        /// @param kept the least number of large rows that the thin ones leave room for
+        /// Divides the height among large and thin rows.
+        ///
+        /// @param kept the minimum number of large rows to reserve height for
         RowSizes with(Collection<TopicPartition> large, int kept) {
             int count = Math.min(rows, Math.max(kept, large.size()));
             double good = LargeRow.good(sizes);
@@ -74,8 +77,9 @@ record RowSizes(Set<TopicPartition> large, LargeRow parts, double largePitch, do
         }
     }
 
-    /// The rows that the chapter names, and those with its signs as far as they fit. If the named
-    /// ones are too many, each step has its own.
+    /// Chooses the large rows of a lesson: the rows that the chapter names, then rows with its
+    /// signs as far as they fit. If the chapter names too many rows, only those of the current step
+    /// count.
     static Set<TopicPartition> ofLesson(ReferencedRows named, Room room) {
         Set<TopicPartition> large = new LinkedHashSet<>(named.ofChapter());
         if (large.size() > 1 && !room.fits(large.size())) {

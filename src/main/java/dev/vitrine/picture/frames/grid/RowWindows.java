@@ -32,8 +32,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Chooses the offsets that a large row shows: the newest ones, or those that a text refers to.
-/// They are the same on every broker that is not far behind. A long log scrolls, and its cells keep
+/// Chooses the offsets that a large row shows: the newest ones, or those that a text refers to. All
+/// replicas that are not far behind show the same offsets. A long log scrolls, and its cells keep
 /// their size.
 public final class RowWindows {
     /// Short names fit into a cell of this pitch.
@@ -41,7 +41,8 @@ public final class RowWindows {
 
     private static final double WIDE_PITCH = 88;
 
-    /// In the brokers' shared column, if all records still have a place.
+    /// The widest pitch for values in the brokers' shared column. It applies only if all records
+    /// still fit.
     private static final double VALUE_PITCH_MAX = 150;
 
     private static final double DIGIT = 7;
@@ -50,19 +51,21 @@ public final class RowWindows {
     private static final int NAMED_MIN = 3;
     private static final double SQUARE_PITCH = 16;
 
-    /// With so many places, whole keys matter more than further places.
+    /// Once this many cells fit, showing whole keys matters more than adding cells.
     private static final int PLACES_BEFORE_KEYS = 8;
 
-    /// A longer log in the brokers' shared column scrolls anyway, so it keeps its values.
+    /// The number of cells to aim at for a long log in the brokers' shared column. Such a log
+    /// scrolls anyway, so its cells stay wide enough for values.
     private static final int SCROLLING_PLACES = 6;
 
-    /// For duplicates and markers, which the lesson file does not count.
+    /// Extra cells for duplicates and markers, which the lesson file does not count.
     private static final int SPARE_PLACES = 2;
 
-    /// The offsets of a log that a producer with a rate fills have room for as many digits as this.
+    /// The assumed length of a log that a producer with a rate fills. It decides how many digits
+    /// are reserved for offsets.
     private static final long ENDLESS = 99;
 
-    /// From this width on, cells can have their offsets at their left.
+    /// The minimum width of a log whose cells show their offsets at their left.
     private static final double TABS_FROM = 260;
 
     private final StageScene scene;
@@ -71,8 +74,9 @@ public final class RowWindows {
     private final ZoomLevel level;
     private final Map<TopicPartition, Optional<Range>> named = new HashMap<>();
 
-    /// What the longest key and value of the chapter take on a cell, and how many records the
-    /// fullest partition will have; 0 if that is unknown.
+    /// The width of the chapter's longest key on a cell. The next fields are the width of its
+    /// longest value, and the number of records that the fullest partition will have. Each is 0 if
+    /// unknown.
     private final double keyWidth;
 
     private final double valueWidth;
@@ -99,7 +103,9 @@ public final class RowWindows {
                         .orElse(0);
     }
 
-    /// @param cells the place of a replica
+    /// The window of offsets that the replicas of a row share.
+    ///
+    /// @param cells the bounds of one replica's log
     OffsetWindow of(GridRow row, Box cells) {
         PartitionView partition = row.partition();
         Range meant =
@@ -127,8 +133,8 @@ public final class RowWindows {
                 columns);
     }
 
-    /// The same for one replica. A log that falls behind stops scrolling when it has half of the
-    /// places, so it still shows its last records.
+    /// The window of offsets for one replica. A log that falls behind stops scrolling when it fills
+    /// half of the columns, so it still shows its last records.
     OffsetWindow of(GridRow row, Box cells, int node) {
         OffsetWindow common = of(row, cells);
         ReplicaView log = row.partition().log(node);
@@ -156,7 +162,8 @@ public final class RowWindows {
         return scene.chapterRefersTo(SignTrait.BRINGS_SEGMENTS);
     }
 
-    /// Long keys and values take the places that no record will need.
+    /// The number of columns for named cells. Long keys and values widen the cells as far as the
+    /// expected records still fit.
     private int namedColumns(double width, double tab) {
         long places = Math.max(NAMED_MIN, expected);
         boolean isShared = model.joinsBrokers() && !scene.isNarrow();
@@ -224,7 +231,8 @@ public final class RowWindows {
                 : CellOptions.Content.KEYS;
     }
 
-    /// Deleted records keep their places in a chapter that refers to them.
+    /// The first offset that has a cell. Deleted records keep their cells in a chapter that refers
+    /// to them.
     private long start(PartitionView partition) {
         return scene.chapterRefersTo(SignTrait.BRINGS_DELETED_RECORDS)
                 ? 0
@@ -267,7 +275,8 @@ public final class RowWindows {
                 .or(() -> lost(partition));
     }
 
-    /// While the sentence counts lost records, the log stays at them.
+    /// The highest offset at which a range of lost records begins, so that the log stays scrolled
+    /// there. Empty unless the sentence counts lost records in this partition.
     private Optional<Range> lost(PartitionView partition) {
         return !scene.troubles().countsLossIn(partition.id())
                 ? Optional.empty()
@@ -281,8 +290,8 @@ public final class RowWindows {
                         .map(range -> new Range(range.from(), range.from() + 1));
     }
 
-    /// The newest record that has a sign to which a text refers, or else the oldest such mark of a
-    /// group.
+    /// The offset of the newest record with a sign that a text refers to, or else of the oldest
+    /// such mark of a group.
     private Optional<Range> newestSign(PartitionView partition) {
         List<Anchor> all = namedSigns(partition).stream().map(Note::at).toList();
         return all.stream()

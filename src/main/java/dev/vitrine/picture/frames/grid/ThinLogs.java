@@ -39,16 +39,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// Draws the logs of thin rows: small cells or a bar, a line at one group's committed offset, and a
-/// few words. All logs of a topic have one scale. A column that is too narrow has dots.
+/// Draws the logs of thin rows: small cells or a bar, a line at one group's committed offset, and
+/// short notes. All logs of a topic have the same scale. A column that is too narrow shows a dot
+/// for each replica.
 final class ThinLogs {
     private static final double RADIUS = 4;
     private static final double PADDING = 3;
 
     private static final double PITCH_MAX = 15;
 
-    /// The share of a log's width that stays free for words, from the width on at which there are
-    /// any.
+    /// The share of a log's width that is reserved for notes. A log narrower than `WORDS_FROM`
+    /// reserves nothing.
     private static final double WORDS_SHARE = 0.45;
 
     private static final double WORDS_MAX = 130;
@@ -89,7 +90,7 @@ final class ThinLogs {
         ReplicaView log = partition.log(node.id());
         if (grid.frame().hasDots()) {
 
-            // A leader's dot is a square, so that the shape tells it too.
+            // A leader's dot is a square, so that the role does not depend on colour alone.
             grid.above()
                     .add(
                             new Shape.Plate(
@@ -133,7 +134,8 @@ final class ThinLogs {
         long most =
                 Math.clamp(
                         longest.getOrDefault(partition.id().topic(), 0L), 1, Integer.MAX_VALUE / 2);
-        // The scale of a bar doubles, so that the bars grow in between.
+        // A bar's capacity is a power of two, so that bars visibly grow between two changes of
+        // scale.
         boolean hasCells = Detail.of(room / most) != Detail.BAR;
         long columns = hasCells ? most : Long.highestOneBit(2 * most - 1);
         OffsetWindow window =
@@ -230,12 +232,12 @@ final class ThinLogs {
                                             Paint.of(Colour.CARD)));
             grid.placer().add(note.plain(), Stream.concat(inLog.stream(), atMember).toList());
         }
-        // The look of a log says its role.
+        // The log's style shows its role, so the element needs no text.
         new RoleRule(replication)
                 .news(node)
                 .ifPresent(role -> {
                     grid.above().add(role.element("", box));
-                    // A replica that arrives has its own word.
+                    // A replica that is being added has its own note.
                     if (role.isReferenced() || !(leads || partition.adding().contains(node.id()))) {
                         grid.placer()
                                 .add(
@@ -262,7 +264,8 @@ final class ThinLogs {
         }
     }
 
-    /// For a narrow stage, where the groups have no columns.
+    /// The notes with each group's lag in the partition. A narrow stage uses them, because it has
+    /// no columns for groups.
     Stream<Note> lags(PartitionView partition) {
         return scene.shownGroups().shown(partition.id()).stream()
                 .flatMap(group -> new GroupRule(scene, group).lagIn(partition).stream());

@@ -7,19 +7,19 @@ import dev.vitrine.picture.shapes.TakenPlaces;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The way of a producer's wire from its lane to the end of a log. It goes around flags and words,
-/// and never to an older record: a producer only appends.
+/// Routes a producer's wire from its lane to the end of a log. The route avoids flags and labels.
+/// It never ends at an older record, because a producer only appends.
 ///
 /// @param turn the point of the lane at the last record
-/// @param goal the last record, or the frame of an empty log
-/// @param cells the room of the whole log
+/// @param goal the bounds of the last record, or the frame of an empty log
+/// @param cells the bounds of the whole log
 record WireEnd(TakenPlaces taken, Point turn, Box goal, Box cells) {
     private static final double STEP = 3;
 
     /// Keeps the wire apart from a pole or a frame at the last record.
     private static final double SPACING = 6;
 
-    /// One line, or two if it must pass behind words.
+    /// The route as one polyline, or as two if it must pass behind a label.
     List<List<Point>> parts() {
         if (goal.y() < turn.y()) {
             return behindWords(goal.bottom(), turn.y());
@@ -33,7 +33,7 @@ record WireEnd(TakenPlaces taken, Point turn, Box goal, Box cells) {
             }
         }
         double side = goal.right() + SPACING;
-        // Words after the last record leave room above them.
+        // If a label follows the last record, the wire can pass above that label.
         for (double y : List.of(goal.centreY(), goal.y() + STEP)) {
             for (double x = side; x <= cells.right() + SPACING; x += STEP) {
                 if (isOpen(x) && taken.hasOnlyLines(Box.around(side, y, x, y, 1))) {
@@ -49,7 +49,7 @@ record WireEnd(TakenPlaces taken, Point turn, Box goal, Box cells) {
         return behindWords(turn.y(), goal.y());
     }
 
-    /// Whether the line of words above the cells has a gap there.
+    /// Whether the labels above the cells leave a gap at `x`.
     private boolean isOpen(double x) {
         return taken.hasOnlyLines(Box.around(x, turn.y() + SPACING, x, goal.y() - SPACING, 1));
     }

@@ -24,10 +24,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Draws what stops the traffic on a client's wire: a bar for a cut, and an error that has come
-/// back.
+/// Draws the marks on a client's wire: a bar for a cut connection, and an arrowhead with a label
+/// for an error response.
 ///
-/// @param written the errors that have their word. Further rows have only the arrowhead
+/// @param written the errors that have a label already, each with its topic. Further rows get only
+///   the arrowhead
 record WireMarks(
         StageScene scene,
         GridFrame frame,
@@ -43,7 +44,7 @@ record WireMarks(
         LineMarks.bar(drawing, LineMarks.barAt(x, y, BAR), Colour.DANGER);
     }
 
-    /// Describes where a wire meets its broker.
+    /// In free play, adds an element at the point where a wire meets its broker.
     void end(ClientTraffic.Wire wire, Route.Point at) {
         if (scene.isExplored()) {
             drawing.add(
@@ -61,8 +62,8 @@ record WireMarks(
         }
     }
 
-    /// An error stands at the start of the row. Beside the first broker it would seem to come from
-    /// there.
+    /// Draws the producers' error at the start of the row. Beside the first broker, the error would
+    /// seem to come from that broker.
     void ofProducers(GridRow row, List<ClientTraffic.Wire> wires) {
         ErrorLook error = errorOf(row, wires);
         if (error == null) {
@@ -92,7 +93,8 @@ record WireMarks(
         }
     }
 
-    /// In a lesson the last answer stays until the next send. A refusal counts first.
+    /// The error to show for a row, or null. In a lesson the last error stays until the next send.
+    /// A refusal takes precedence.
     private @Nullable ErrorLook errorOf(GridRow row, List<ClientTraffic.Wire> wires) {
         List<TopicPartition> about = List.of(row.partition().id());
         List<Exchange> last = row.isLarge() ? Exchange.of(scene) : List.of();

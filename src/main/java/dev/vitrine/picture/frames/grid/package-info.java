@@ -1,9 +1,10 @@
-/// The grid: a row for each partition, a column for each broker, and a column for each group.
+/// The grid layout: a row for each partition, a column for each broker, and a column for each
+/// group.
 ///
-/// 1. [GridModel]: what there is to draw, with a [GridGroup] for each group
-/// 2. [GridFrame]: where everything is. `RowSizes` chooses the large rows, `GridLine` folds empty
+/// 1. [GridModel]: the content to draw, with a [GridGroup] for each group
+/// 2. [GridFrame]: all positions. `RowSizes` chooses the large rows, `GridLine` folds empty
 ///    partitions, `GroupSpans` lets groups share a column, and a [GridRow] has the lines of a row
-/// 3. [Grid]: draws it, with `RowLabels`, `ReplicaCells`, `ThinLogs`, `GroupColumns` and
+/// 3. [Grid]: draws the grid, with `RowLabels`, `ReplicaCells`, `ThinLogs`, `GroupColumns` and
 ///    [GridWires]. `Piles`, `WireMarks`, `CopyWires`, `BrokerNetwork` and `GroupBars` draw the
 ///    trouble of each part
 @NullMarked

@@ -16,9 +16,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// A word in an outline at the name of a client or a group: `external`, `REBALANCING`.
+/// An outlined label beside the name of a client or a group: `external`, `REBALANCING`.
 ///
-/// @param element describes the badge at its place; null if it has no tooltip of its own
+/// @param element creates the badge's element from its bounds; null if the badge has no tooltip of
+///   its own
 public record CardBadge(
         String text,
         TextStyle style,
@@ -60,12 +61,12 @@ public record CardBadge(
                                 .with(meaning));
     }
 
-    /// Draws badges from the right end of a name's line. One that would cut the name goes onto the
-    /// edge above it, so a badge never changes the height of a card.
+    /// Draws badges from the right end of a name's line. A badge that would overlap the name moves
+    /// to the card's top edge, so a badge never changes the height of a card.
     ///
     /// @param badges the most important first
-    /// @param nameWidth the part of the line that stays free
-    /// @return the width that is left of the line
+    /// @param nameWidth the width reserved for the name
+    /// @return the remaining width of the line
     public static double drawAll(
             DrawingBuilder drawing,
             List<CardBadge> badges,
@@ -97,12 +98,12 @@ public record CardBadge(
         return drawing.badgeWidth(text, style);
     }
 
-    /// The width that it takes from a line.
+    /// The badge's width plus the gap to its neighbour.
     public double pitch(DrawingBuilder drawing) {
         return width(drawing) + GAP;
     }
 
-    /// @param height of a badge; a pill has its own
+    /// @param height ignored for a pill, which has a fixed height
     public void draw(DrawingBuilder drawing, double x, double y, double height, Paint ground) {
         Box box =
                 form == Form.BADGE
@@ -122,7 +123,7 @@ public record CardBadge(
                 note.meaning());
     }
 
-    /// Empty unless it is a sign.
+    /// The badge as a note. Empty unless the badge is a sign.
     Optional<Note> note() {
         DrawnElement own = element == null ? null : element.apply(new Box(0, 0, 0, 0));
         return own != null && own.value() instanceof SignMeaning meaning

@@ -14,11 +14,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// A few lines on a plate of their own, in the colour of their sign: a producer's note, or a name
-/// tag.
+/// A few lines of text in a box on a card, in the colour of their sign: a producer's note, or a
+/// name tag.
 ///
-/// @param isOutdated whether a pill on its top edge says so
-/// @param brief for a card without room
+/// @param isOutdated whether to draw an `outdated` pill on the top edge
+/// @param brief a shorter text, for a card that is too small for the lines
 public record CardNote(
         String id, List<CardPart> lines, boolean isOutdated, SignMeaning meaning, String brief)
         implements CardPart {
@@ -40,7 +40,7 @@ public record CardNote(
         return Optional.of(Note.of(id, Note.Look.PILL, meaning, whole, brief).withTip(whole));
     }
 
-    /// The width for the lines of a note.
+    /// The width available for text in a note of the given width.
     public static double inner(double width) {
         return width - 2 * PADDING_X;
     }

@@ -31,13 +31,14 @@ import java.util.Optional;
 public interface CardPart {
     double height();
 
-    /// What it says, for screen readers.
+    /// The part's text, for screen readers.
     String text();
 
     /// @param area as wide as the card allows, and as high as the part
     void draw(DrawingBuilder drawing, Box area, Paint ground);
 
-    /// The part in one line, for a card that has no room for it; empty unless it is a sign.
+    /// The part as a one-line note, for a card that is too small for the part. Empty unless the
+    /// part is a sign.
     default Optional<Note> note() {
         return Optional.empty();
     }
@@ -64,7 +65,7 @@ public interface CardPart {
         }
     }
 
-    /// A piece of a line.
+    /// A run of text with one style and colour.
     record Span(String text, TextStyle style, Colour colour) {}
 
     /// A line of text.
@@ -76,7 +77,7 @@ public interface CardPart {
             return new Line(List.of(new Span(text, style, colour)));
         }
 
-        /// The first text that needs no ellipsis, or else the last.
+        /// A line with the first text that needs no ellipsis, or else with the last text.
         public static Line firstThatFits(
                 DrawingBuilder drawing, List<String> texts, Colour colour, double width) {
             String text =
@@ -92,7 +93,7 @@ public interface CardPart {
                 DrawingBuilder drawing, String text, TextStyle style, Colour colour, double width) {
             List<CardPart> lines = new ArrayList<>();
             StringBuilder line = new StringBuilder();
-            // A number keeps its unit.
+            // Never break between a number and its unit of time.
             for (String word : text.split("(?<!\\d) | (?!(?:m?s|min)\\b)", -1)) {
                 String longer = line.isEmpty() ? word : line + " " + word;
                 if (!line.isEmpty() && drawing.width(longer, style) > width) {
@@ -103,7 +104,7 @@ public interface CardPart {
                     line.setLength(0);
                     line.append(longer);
                 }
-                // A setting that is too long for a line has its value in the next one.
+                // Break a setting that is too long for a line after its `=`.
                 int value = line.indexOf("=") + 1;
                 if (value > 0
                         && value < line.length()
@@ -266,7 +267,7 @@ public interface CardPart {
             return lines;
         }
 
-        /// A line has at least one chip.
+        /// The index after the last partition that fits on the line. A line has at least one chip.
         private static int endOfLine(
                 DrawingBuilder drawing, List<TopicPartition> ids, int from, double width) {
             double used = -GAP;
@@ -337,7 +338,7 @@ public interface CardPart {
         }
     }
 
-    /// A control of the student's turn.
+    /// A button for an action of the student's turn.
     record Button(TurnControl control) implements CardPart {
         /// Large enough for a finger.
         static final double BUTTON = 30;

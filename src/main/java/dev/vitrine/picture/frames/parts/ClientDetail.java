@@ -4,27 +4,28 @@ import dev.vitrine.picture.scene.StageOptions;
 
 import java.util.List;
 
-/// How much the cards of a column say, most first. A column has the most detail in which all its
-/// cards fit.
+/// The levels of detail for client cards, the most detailed first. A column uses the first level at
+/// which all its cards fit.
 public enum ClientDetail {
     FULL,
-    /// Without what a client does. The number of records that it has read is beside its name.
+    /// Omits the client's activity. The number of records that the client has read is beside its
+    /// name.
     SHORT,
-    /// A consumer has only its name and what is beside it.
+    /// A consumer's card has only the line with its name.
     NAME,
-    /// The same on a lower card.
+    /// Like `NAME`, on a card of less height.
     LOW,
     /// The cards are as low as their names, and a group has no line below its name.
     BARE,
     /// A member of a group is a low row, with the number of its partitions and its lag.
     ROW,
-    /// A group counts its members.
+    /// A group shows only the number of its members, instead of their cards.
     COUNT,
     /// The number of members and the lag share a line.
     BRIEF;
 
-    /// Rows and counts have no room for a client's buttons and records. So a stage without the
-    /// internals leaves out whole groups instead.
+    /// The levels that a stage may use. `ROW`, `COUNT` and `BRIEF` cannot show a client's buttons
+    /// and records. So a stage that hides the internals omits whole groups instead.
     public static List<ClientDetail> allowedBy(StageOptions options) {
         return options.showsInternals()
                 ? List.of(FULL, SHORT, ROW, COUNT, BRIEF)
@@ -36,7 +37,8 @@ public enum ClientDetail {
         return this == COUNT || this == BRIEF;
     }
 
-    /// The detail of a card that is in no frame.
+    /// The level for a card outside a group's frame. The levels that only apply to groups become
+    /// `NAME`.
     public ClientDetail alone() {
         return compareTo(BARE) > 0 ? NAME : this;
     }

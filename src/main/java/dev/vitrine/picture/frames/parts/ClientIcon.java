@@ -11,7 +11,7 @@ import dev.vitrine.picture.shapes.Shape;
 public final class ClientIcon {
     private static final double SIDE = 18;
 
-    /// With the gap before the name.
+    /// Includes the gap before the name.
     public static final double WIDTH = SIDE + 5;
 
     private ClientIcon() {}

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// Where the cards of clients are, for the wires that end there. A client that is left out has no
-/// place.
+/// The bounds of client cards and group frames, for the wires that end there. A client that is not
+/// drawn has no entry.
 public final class ClientPlaces {
     /// How far a note on the edge of a card reaches into it.
     public static final double EDGE = 5;
@@ -29,7 +29,8 @@ public final class ClientPlaces {
     private final Map<String, Box> members = new HashMap<>();
     private final Map<String, Box> groups = new HashMap<>();
 
-    /// The places for notes outside of a card: below it, above it, or on its lower edge.
+    /// The candidate positions for a note outside a card: below the card, above it, or on its lower
+    /// edge.
     public static List<Place> around(Box card, boolean reachesRight) {
         double height = DrawingBuilder.PILL_HEIGHT;
         return Stream.of(
@@ -74,7 +75,8 @@ public final class ClientPlaces {
         return groups.get(name);
     }
 
-    /// @return its group's frame when it has no card of its own
+    /// @return the bounds of the member's card, or else of its group's frame; null if neither is
+    ///   drawn
     public @Nullable Box member(String group, String memberId) {
         Box own = members.get(memberId);
         return own == null ? groups.get(group) : own;

@@ -23,10 +23,11 @@ import dev.vitrine.picture.signs.Placer;
 import java.util.List;
 import java.util.Optional;
 
-/// A clock with words on somebody who is running out of time: `no heartbeat: thrown out in 7 s`. A
-/// still picture has the limit in place of the running seconds. [Countdowns] says who has one.
+/// A clock icon and a label for a broker or client whose timeout is running: `no heartbeat: thrown
+/// out in 7 s`. A still picture shows the limit instead of the remaining seconds. [Countdowns]
+/// decides which brokers and clients get one.
 ///
-/// @param isReferenced whether a text refers to it
+/// @param isReferenced whether a text refers to the countdown
 public record Countdown(
         StageScene scene, String id, Timeout timeout, List<Subject> about, boolean isReferenced) {
     private static final long SECOND_MS = 1_000;
@@ -37,14 +38,17 @@ public record Countdown(
     /// Where the hand is in a still picture, as a share of a turn.
     private static final double STILL_HAND = 0.3;
 
-    /// From the left edge to the words.
+    /// The distance from the left edge to the label.
     private static final double CLOCK_ROOM = 21;
 
     private static final double PADDING = 7;
     private static final double GAP = 4;
     private static final double WASH = 0.1;
 
-    /// @param places the best first
+    /// Asks the placer to draw the countdown at the first free position. Falls back to the short
+    /// text if the full text fits nowhere.
+    ///
+    /// @param places the candidate positions, the best first
     public void add(DrawingBuilder drawing, Placer placer, List<Place> places) {
         placer.add(
                 isReferenced,
@@ -66,7 +70,7 @@ public record Countdown(
                 });
     }
 
-    /// Without the clock, for a low card.
+    /// The countdown as a note without the clock icon, for a low card.
     public Note note() {
         return Note.of(
                         id,
@@ -82,7 +86,7 @@ public record Countdown(
                 .referenced(isReferenced);
     }
 
-    /// For a client's card, on as many lines as it needs.
+    /// The countdown as a part of a client's card, wrapped to the width.
     public CardPart part(DrawingBuilder drawing, double width) {
         double room = width - CLOCK_ROOM - 2;
         return new Part(
@@ -127,7 +131,7 @@ public record Countdown(
         drawing.sign(id, text(), box, SignMeaning.of(Sign.COUNTDOWN, colour(), about));
     }
 
-    /// Its hand goes round once.
+    /// Draws the clock icon. Its hand turns once during the timeout.
     private void clock(DrawingBuilder drawing, double x, double y, Paint fill) {
         double share =
                 scene.isStill() || timeout.hasRunOut()
@@ -156,7 +160,7 @@ public record Countdown(
                 : cause() + ": " + shortText();
     }
 
-    /// Without the cause.
+    /// The label without the cause.
     private String shortText() {
         if (timeout.hasRunOut() || scene.isStill()) {
             return say(
@@ -166,7 +170,7 @@ public record Countdown(
         }
         long leftMs = timeout.leftMs(scene.nowMs());
         if (leftMs == 0 && !scene.snapshot().controller().isKnown()) {
-            // Only a controller can make that change.
+            // The timeout has passed, but only an active controller can act on it.
             return say(
                     Majority.isOfBrokers(scene.snapshot())
                             ? "%s when the brokers can agree"

@@ -28,8 +28,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/// Finds out who has a [Countdown]. One that has run out, or that is very long, is shown only while
-/// a text refers to it.
+/// Decides which brokers and clients get a [Countdown]. An expired or very long countdown is shown
+/// only while a text refers to it.
 public record Countdowns(StageScene scene) {
     private static final long UNASKED_MS_MAX = 60_000;
     private static final int HEARTBEAT =
@@ -60,9 +60,9 @@ public record Countdowns(StageScene scene) {
                 each -> shown("client-" + client.name(), each, about, Term.HEARTBEAT));
     }
 
-    /// A broker without a heartbeat has that countdown, also if it does not copy either.
+    /// The countdown of a broker's session, or else of its replica lag.
     public Optional<Countdown> of(NodeView node) {
-        // An episode has a ring of its own for the wait.
+        // An episode draws its own ring for the timeout.
         return node.broker() && !scene.snapshot().isWatched()
                 ? session(node)
                         .or(() -> lag(node))
@@ -82,7 +82,7 @@ public record Countdowns(StageScene scene) {
                     case PAUSED, KILLED, POWER_LOST, DISK_FAILED, FAILED ->
                             OptionalLong.of(node.sinceMs());
                 };
-        // A controller that stands still does not end its own broker's session.
+        // A paused or dead controller does not end its own broker's session.
         if (silent.isEmpty() || controller.node() == node.id()) {
             return Optional.empty();
         }
@@ -109,7 +109,8 @@ public record Countdowns(StageScene scene) {
                 .min();
     }
 
-    /// A follower that has every record stays in sync, however long it is silent.
+    /// The countdown until a follower that has stopped fetching leaves the ISR. A follower that has
+    /// every record stays in sync, however long it is silent.
     private Optional<Countdown> lag(NodeView node) {
         List<Subject> about = new ArrayList<>(List.of(new Subject.OfNode(node.id())));
         long sinceMs = Long.MAX_VALUE;
@@ -125,7 +126,7 @@ public record Countdowns(StageScene scene) {
             }
         }
         long limitMs = obstacles().timeouts().lagMaxMs();
-        // It may be out of sync for another reason, such as a restart.
+        // The follower may be out of sync for another reason, such as a restart.
         if (about.size() == 1 || (hasRunOut && scene.snapshot().atMs() - sinceMs < limitMs / 2)) {
             return Optional.empty();
         }

@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/// A button on a client's card in free play. It runs the offer of the client's menu that has its
-/// id.
+/// A button on a client's card in free play. A click runs the entry of the client's menu whose id
+/// is `offer`.
 ///
-/// @param words its tooltip
+/// @param words the tooltip
 public record Handle(String client, String offer, Shape.Glyph glyph, String words) {
     public static final double PITCH = 20;
 
@@ -27,8 +27,9 @@ public record Handle(String client, String offer, Shape.Glyph glyph, String word
     private static final double PLUS = 4;
     private static final String FASTER = "faster";
 
-    /// From left to right. The last one kills the client, or starts it again. Vitrine controls only
-    /// its own clients.
+    /// The buttons of a client, from left to right. The last of the full set kills the client. A
+    /// client that is gone has only a button to restart it. Empty for external clients, which
+    /// Vitrine cannot control.
     public static List<Handle> of(StageScene scene, @Nullable ClientView client) {
         if (!scene.isExplored()
                 || client == null
@@ -62,14 +63,14 @@ public record Handle(String client, String offer, Shape.Glyph glyph, String word
         if (scene.details().ofControls(new Subject.OfClient(name))) {
             return all;
         }
-        // A producer's buttons begin at the left, and a consumer's end at the right. So none moves
-        // when the others appear.
+        // A producer's buttons are left-aligned, and a consumer's are right-aligned. So no button
+        // moves when the others appear.
         return client.consumes() ? all.subList(isPaused ? 2 : 3, 4) : all.subList(0, 3);
     }
 
-    /// Draws them at the right end of a line.
+    /// Draws the buttons at the right end of a line.
     ///
-    /// @return their left edge
+    /// @return the left edge of the first button
     public static double drawAll(DrawingBuilder drawing, List<Handle> handles, Box line) {
         double left = line.right() - handles.size() * PITCH + PITCH - SIDE;
         for (int i = 0; i < handles.size(); i++) {
@@ -113,7 +114,7 @@ public record Handle(String client, String offer, Shape.Glyph glyph, String word
                         .with(new StageButton.Offer(new Subject.OfClient(client), offer)));
     }
 
-    /// The last line of a producer's card.
+    /// The buttons as the last line of a producer's card.
     public record Row(List<Handle> handles) implements CardPart {
         @Override
         public double height() {

@@ -37,7 +37,7 @@ public record Legend(DrawingBuilder drawing, Palette palette, Box box) {
         }
     }
 
-    /// Explains rows of cells.
+    /// Draws the legend for logs: the styles of cells, and the high watermark.
     public void ofLogs() {
         List<Entry> entries =
                 List.of(
@@ -58,7 +58,7 @@ public record Legend(DrawingBuilder drawing, Palette palette, Box box) {
         text(x + WATERMARK + TEXT_GAP, y, say(WATERMARK_WORDS));
     }
 
-    /// Explains the cells of low rows.
+    /// Draws the legend for low rows: leader, follower and out of sync.
     public void ofReplicas() {
         List<Entry> entries =
                 List.of(
@@ -71,7 +71,9 @@ public record Legend(DrawingBuilder drawing, Palette palette, Box box) {
         draw(fitting(entries, -GAP), -GAP, CELL_HEIGHT);
     }
 
-    /// @param last width of the last entry; negative to omit it and its gap
+    /// The leading entries that fit into the box.
+    ///
+    /// @param last the width of the high watermark's entry; negative to omit that entry and its gap
     private List<Entry> fitting(List<Entry> entries, double last) {
         double total = last;
         int fitting = 0;
@@ -86,7 +88,9 @@ public record Legend(DrawingBuilder drawing, Palette palette, Box box) {
         return CELL_WIDTH + TEXT_GAP + width(entry.text()) + GAP;
     }
 
-    /// @return where the last entry starts
+    /// Draws the entries centred in the box.
+    ///
+    /// @return the x at which the high watermark's entry starts
     private double draw(List<Entry> entries, double last, double cellHeight) {
         double total = last + entries.stream().mapToDouble(this::width).sum();
         double x = box.x() + Math.round((box.width() - total) / 2);

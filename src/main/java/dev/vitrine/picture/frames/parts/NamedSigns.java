@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 /// Finds the signs at a leader's newest records that a text refers to, whether or not they are in
 /// view.
 public record NamedSigns(StageLogs logs) {
-    /// How far back a log scrolls to a sign.
+    /// The number of newest records to search. A log scrolls no further back to a sign.
     private static final int SEARCHED_RECORDS_MAX = 100;
 
     /// A fifth of the columns show the records before the sign.
@@ -29,7 +29,9 @@ public record NamedSigns(StageLogs logs) {
     /// At this pitch a cell has all its signs.
     private static final double PITCH = 44;
 
-    /// @param start the first offset that has a place
+    /// The signs in the leader's log that a text refers to.
+    ///
+    /// @param start the first offset that has a cell
     public List<Note> in(PartitionView partition, long start) {
         StageScene scene = logs.scene();
         ReplicaView log = partition.log(partition.leader());
@@ -58,8 +60,9 @@ public record NamedSigns(StageLogs logs) {
                 .toList();
     }
 
-    /// The first offset of some columns. It is `usual`, unless the verdict of a puzzle has a sign
-    /// at earlier records. The author of a lesson can keep its logs short.
+    /// The first offset to show. That is `usual`, unless the verdict of a puzzle has a sign at
+    /// earlier records. Lessons do not scroll back here, because their authors can keep the logs
+    /// short.
     long firstColumn(PartitionView partition, long usual, int columns) {
         long start = LogScroll.start(partition);
         StepNeeds needs = logs.scene().needs();

@@ -19,14 +19,14 @@ public record NodeBadges(List<FaultLabel> badges) {
         return badges.isEmpty();
     }
 
-    /// A short text for all of them.
+    /// One short label for all faults: the only fault's name, or their number.
     public String summary() {
         return badges.size() == 1
                 ? badges.getFirst().shortBadge()
                 : say("%s FAULTS", badges.size());
     }
 
-    /// As part of a sentence: `disk full, clock +5 s`.
+    /// The faults as part of a sentence: `disk full, clock +5 s`.
     public String text() {
         return badges.stream()
                 .map(label -> label.badge().toLowerCase(Locale.ROOT))

@@ -13,13 +13,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
 
-/// Records outside a log, as cells side by side. The last cell counts those that have no room.
+/// Draws records outside a log, as cells side by side. The last cell counts the records that do not
+/// fit.
 ///
-/// @param texts of the cells, from left to right
+/// @param texts the labels of the cells, from left to right
 public record RecordStrip(List<String> texts, List<Double> widths) {
     public static final double HEIGHT = 28;
 
-    /// More cells are never drawn.
+    /// The maximum number of cells for single records. The cell with the count is extra.
     public static final int CELLS_MAX = 4;
 
     private static final double WIDTH_MIN = 30;
@@ -29,11 +30,11 @@ public record RecordStrip(List<String> texts, List<Double> widths) {
     private static final double RADIUS = 5;
     private static final double EDGE = 1.5;
 
-    /// The share of the hue for text in a cell, as in a leader's log.
+    /// The share of the hue's text colour in the fill of a cell, as in a leader's log.
     private static final double DEEP = 0.65;
 
-    /// @param names of the first records, as many as are known
-    /// @param records how many there are, at least one
+    /// @param names the names of the first records, as many as are known
+    /// @param records the total number of records, at least one
     public static RecordStrip of(
             DrawingBuilder drawing, List<String> names, long records, double widthMax) {
         int named = (int) Math.clamp(Math.min(names.size(), records), 1, CELLS_MAX);
@@ -70,7 +71,8 @@ public record RecordStrip(List<String> texts, List<Double> widths) {
         return new Box(Math.round(left), Math.round(centreY - HEIGHT / 2), width(), HEIGHT);
     }
 
-    /// @param isStored false for records that a broker did not take; they have only an edge
+    /// @param isStored false for records that a broker did not accept; they get only a dashed
+    ///   outline
     public Box draw(
             DrawingBuilder drawing,
             Palette palette,

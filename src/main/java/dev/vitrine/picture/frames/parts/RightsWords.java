@@ -18,14 +18,16 @@ import dev.vitrine.picture.signs.marks.AclMarks;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Says as whom a client has logged in, and who may use a topic or a group.
+/// Creates the card parts for authentication and authorization: a client's user, its denial, and
+/// the ACLs of a group.
 public record RightsWords(DrawingBuilder drawing, StageScene scene) {
 
-    /// More ACLs of a group are only counted.
+    /// The maximum number of ACLs that a group's frame lists. With more, the frame only counts
+    /// them.
     private static final int IN_FRAME_MAX = 2;
 
-    /// The user of a client. With the internals also its refusal, for which a line may have no
-    /// room.
+    /// The pill with a client's user. A full card on a stage with the internals also gets the
+    /// denial's message, which may not fit on the client's wire.
     public List<CardPart> onCard(StageClient client, ClientDetail detail, double width) {
         Rights rights = scene.snapshot().rights();
         Subject subject = new Subject.OfClient(client.name());
@@ -63,7 +65,7 @@ public record RightsWords(DrawingBuilder drawing, StageScene scene) {
         return parts;
     }
 
-    /// For the frame of a group, while a text refers to its ACLs.
+    /// The ACLs of a group, for its frame. Empty unless a text refers to them.
     public List<CardPart> ofGroup(String group, double width) {
         Subject subject = new Subject.OfGroup(group);
         if (!scene.refersTo(Sign.ACL, subject)) {
@@ -75,7 +77,7 @@ public record RightsWords(DrawingBuilder drawing, StageScene scene) {
                         ? AclMarks.counted(acls)
                         : AclMarks.named(acls);
         List<CardPart> parts = new ArrayList<>();
-        // An ACL of a topic can have the same words.
+        // Add a heading, because an ACL of a topic can have the same text.
         parts.add(CardPart.Line.of(say("ACLs of this group"), TextStyle.STRONG, Colour.TEXT));
         for (int i = 0; i < all.size(); i++) {
             SignMeaning meaning = SignMeaning.of(Sign.ACL, all.get(i).colour(), subject);

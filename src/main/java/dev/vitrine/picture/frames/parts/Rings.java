@@ -16,8 +16,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Draws a ring and an arrow for everything that a lesson points at. A partition or a topic has one
-/// on every card with a replica of it.
+/// Draws a ring and an arrow for each subject that a lesson points at. A partition or a topic gets
+/// a ring on every card that has one of its replicas.
 public final class Rings {
     private static final double SPACING = 3;
     private static final double WIDTH = 2;
@@ -26,7 +26,7 @@ public final class Rings {
 
     private Rings() {}
 
-    /// @param elements all those of the drawing
+    /// @param elements all elements of the drawing
     public static void draw(
             DrawingBuilder drawing, List<DrawnElement> elements, List<Subject> pointedOut) {
         for (Subject thing : pointedOut) {
@@ -51,7 +51,7 @@ public final class Rings {
             }
         }
         if (parts.isEmpty()) {
-            // Among topics and programs a partition has no replicas, and a card may stand for a
+            // The layout of topics and programs draws no replicas, and there a card may stand for a
             // group.
             List<DrawnElement> others = ReferencedElements.ofThing(thing, elements);
             if (!others.isEmpty()) {
@@ -97,7 +97,7 @@ public final class Rings {
 
     private static void ring(DrawingBuilder drawing, String id, List<DrawnElement> parts) {
         DrawnElement first = parts.getFirst();
-        // There is room around cards, but not around rows.
+        // Cards have a margin for the ring, but rows do not.
         double spacing = first.role() == DrawnElement.Role.REPLICA ? 0 : SPACING;
         Box box = Box.union(parts.stream().map(DrawnElement::bounds).toList()).inset(-spacing);
         Paint colour = Paint.of(Colour.TEXT);

@@ -5,16 +5,16 @@ import dev.vitrine.picture.shapes.DrawnElement;
 
 import java.util.List;
 
-/// What a button on the stage asks for, while the user explores.
+/// The command of a button on the stage in free play.
 public sealed interface StageButton extends DrawnElement.Value {
     record AddProducer() implements StageButton {}
 
     record AddConsumer() implements StageButton {}
 
-    /// Runs what the menu of a thing offers under an id.
+    /// Runs the entry with this id in the subject's menu.
     record Offer(Subject thing, String id) implements StageButton {}
 
-    /// A list of the clients and groups that have no room.
+    /// Opens a list of the clients and groups that do not fit on the stage.
     record More(List<Hidden> hidden) implements StageButton {}
 
     record Hidden(String name, Subject subject) {}

@@ -53,8 +53,8 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Puts a replica's log on the stage, at any zoom level: it chooses the offsets, and what the
-/// lesson has explained, and leaves the look to [LogDrawing].
+/// Puts a replica's log on the stage, at any zoom level. Chooses the visible offsets, and the marks
+/// and labels that the lesson has explained. [LogDrawing] draws the cells.
 ///
 /// @param wanted records that the user asked to see
 public record StageLogs(
@@ -66,12 +66,12 @@ public record StageLogs(
     /// The columns that stay free before named cells, for the number of older records.
     private static final int NOTE_COLUMNS = 2;
 
-    /// Where a row has room for its log.
+    /// The area of a row in which its log is drawn.
     ///
-    /// @param pitch from one cell to the next
+    /// @param pitch the distance from one cell to the next
     /// @param on the background
     /// @param segments the top and the bottom of the segments' boxes; null for none
-    /// @param hasLinesBelow whether offsets and epochs have room below named cells
+    /// @param hasLinesBelow whether offsets and epochs fit below named cells
     public record Room(
             Box box,
             double pitch,
@@ -132,7 +132,7 @@ public record StageLogs(
     /// @param isLeftBehind whether the log ends before the offsets that the other replicas show
     private record View(OffsetWindow window, boolean isLeftBehind) {}
 
-    /// Chooses the offsets.
+    /// Chooses the visible offsets of a log.
     private View view(NodeView node, PartitionView partition, ReplicaView log, Room room) {
         boolean hasTexts = Detail.of(room.pitch) == Detail.NAMED;
         long first = RecordMeasures.first(partition, room.columns);
@@ -238,7 +238,8 @@ public record StageLogs(
         return drawn;
     }
 
-    /// A follower learns the high watermark a moment later, which is no news beside other
+    /// The row for `drawBriefly`, in which only the leader has marks. An in-sync follower uses the
+    /// partition's high watermark: its own lags by a moment, which would only distract beside other
     /// partitions.
     public LogRow briefRow(
             NodeView node, PartitionView partition, ReplicaView log, OffsetWindow window) {
@@ -272,7 +273,7 @@ public record StageLogs(
         return new SegmentBoxes(drawn.row(), drawn.track(), boxes.y(), boxes.bottom(), isCompacted);
     }
 
-    /// Draws the segments, and the empty places where no words follow the last record.
+    /// Draws the segments, and the empty cells after the last record unless a label follows there.
     private void belowNamedCells(PartitionView partition, LogDrawing drawn, @Nullable Box boxes) {
         long to = drawn.track().window().to();
         if (boxes != null) {
@@ -355,7 +356,8 @@ public record StageLogs(
                 isCompacted(scene, partition));
     }
 
-    /// The high watermark of a stopped broker is out of date, so the leader's log decides.
+    /// The offset below which records are drawn as committed, or `LogRow.NEVER`. The high watermark
+    /// of a stopped broker is out of date, so there the leader's log decides.
     public static long committedTo(
             StageScene scene,
             NodeView node,
@@ -377,8 +379,8 @@ public record StageLogs(
         return node.isUp() && scene.allows(Sign.HIGH_WATERMARK);
     }
 
-    /// A row has room for one: that with the lost records that the user asked to see, or else the
-    /// newest.
+    /// The truncation to draw, at most one per row: the one with the lost records that the user
+    /// asked to see, or else the newest.
     private List<Truncation> truncation(
             PartitionView partition, ReplicaView log, OffsetWindow window, boolean hasLinesBelow) {
         List<Range> asked = wanted.lost() ? wanted.of(log.id()) : List.of();
@@ -391,7 +393,7 @@ public record StageLogs(
         if (newest == null) {
             return List.of();
         }
-        // Below a follower's offsets the line of the readers is free.
+        // A follower has no marks of consumers, so the line below its offsets is free.
         boolean fitsBelow =
                 hasLinesBelow
                         && window.detail() == Detail.NAMED
@@ -408,9 +410,9 @@ public record StageLogs(
         }
     }
 
-    /// The numbers below the cells are an element only while a text refers to them.
+    /// Adds an element for the offsets below the cells, only while a text refers to them.
     ///
-    /// @param below from the lower edge of the cells to the middle of the numbers
+    /// @param below the distance from the lower edge of the cells to the middle of the numbers
     private void offsetsSign(LogDrawing drawn, double below) {
         ReplicaView log = drawn.row().log();
         Subject replica = new Subject.OfReplica(log.id().topic(), log.id().partition(), log.node());
@@ -438,8 +440,8 @@ public record StageLogs(
 
     private void behind(LogLabels labels, LogDrawing drawn, PartitionView partition) {
         ReplicaView log = drawn.row().log();
-        // The longest log may be that of a leader that was replaced. Nobody has to catch up with
-        // it.
+        // Compare with the partition's log end, not with the longest log. That may belong to a
+        // replaced leader, and no replica has to catch up with it.
         long records = partition.logEnd() - log.logEndOffset();
         boolean mayHaveNote =
                 scene.options().isLesson() || drawn.track().window().detail() == Detail.NAMED;

@@ -71,7 +71,7 @@ public final class Tooltips {
         return NodeStateText.of(node.state());
     }
 
-    /// @param signs those that the picture shows
+    /// @param signs the labels and marks that the picture shows at this replica
     public static String of(
             NodeView node, PartitionView partition, ReplicaRole role, ReplicaWords signs) {
         return say("%s\nshown as: %s", of(node, partition, role), signs);
@@ -171,7 +171,7 @@ public final class Tooltips {
                 + LagText.line(group.lags());
     }
 
-    /// @param lags of its own partitions
+    /// @param lags the lags of the member's own partitions
     public static String of(GroupView group, MemberView member, List<Lag> lags) {
         List<String> owned = member.assignment().stream().map(String::valueOf).toList();
         if (group.isShared()) {

@@ -18,15 +18,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Draws a button with words for each action of the student's turn that no card has a button for:
-/// partitions, settings, other faults. They are below the brokers, so that no card moves for them.
+/// Draws a labelled button for each action of the student's turn that no card has a button for:
+/// partitions, settings, other faults. The buttons are below the brokers, so that they move no
+/// card.
 public final class TurnButtons {
     private static final double HEIGHT = 28;
     private static final double PADDING = 14;
     private static final double GAP = 16;
     private static final double RADIUS = 8;
 
-    /// The cards of a frame that have buttons of their own.
+    /// Which cards of a layout have buttons of their own.
     public enum OnCards {
         ALL,
         BROKERS_AND_PRODUCERS,
@@ -35,7 +36,8 @@ public final class TurnButtons {
 
     private TurnButtons() {}
 
-    /// Without buttons the line names the topics that are left out.
+    /// Draws the buttons centred in `place`. If there are none, names the omitted topics there
+    /// instead.
     public static void draw(DrawingBuilder drawing, StageScene scene, OnCards own, Box place) {
         if (!areDrawn(scene, own)) {
             if (own != OnCards.NONE) {
@@ -83,7 +85,8 @@ public final class TurnButtons {
                 .toList();
     }
 
-    /// Whether neither a broker's nor a client's card has a button for it.
+    /// Whether the action needs a button here, because no card of a broker or client has one for
+    /// it.
     private static boolean isHere(Action action, StageScene scene, OnCards own) {
         return switch (action) {
             case Action.OfClient _, Action.OfProgram _, Action.Settle _ -> false;

@@ -10,9 +10,9 @@ import dev.vitrine.picture.shapes.TextStyle;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Words in a rounded plate like [DrawingBuilder#pill], on as many lines as a narrow gap needs.
+/// A label like [DrawingBuilder#pill], wrapped to fit into a narrow gap.
 ///
-/// @param lines none for no text, and if a word is too long
+/// @param lines empty if the text is empty, or if a word is too long
 public record WrappedPill(String text, List<String> lines, double width) {
     private static final double LINE = 14;
 

@@ -1,3 +1,3 @@
-/// What the cards of brokers and clients are made of: [CardPart], [CardBadge], [Countdown], buttons
-/// and tips.
+/// The parts of the cards of brokers and clients: [CardPart], [CardBadge], [Countdown], buttons and
+/// tooltips.
 package dev.vitrine.picture.frames.parts;

@@ -12,18 +12,18 @@ import dev.vitrine.picture.shapes.TextStyle;
 
 import java.util.List;
 
-/// The way of records between a program and a topic. Its head points where they go.
+/// The arrow between a program and a topic. It points in the direction in which records flow.
 ///
-/// @param topicY where it touches the topic's card
+/// @param topicY the y at which the arrow touches the topic's card
 record Arrow(Program program, TopicCard topic, boolean writes, double topicY) {
     private static final double WIDTH = 2;
     private static final double HEAD = 7;
     private static final double WORD_ABOVE = 11;
 
-    /// The height that an arrow with its word needs.
+    /// The height of an arrow with its label.
     static final double WORD_ROOM = 24;
 
-    /// @param hasWord whether there is room above it for what the program does
+    /// @param hasWord whether the label `reads` or `writes` fits above the arrow
     void draw(Sheet sheet, double topicX, double programX, double programY, boolean hasWord) {
         String id = (writes ? "writes-" : "reads-") + topic.name() + " " + program.title();
         try (var _ = sheet.drawing().as(ShapeKey.of(id))) {
@@ -68,7 +68,7 @@ record Arrow(Program program, TopicCard topic, boolean writes, double topicY) {
         }
     }
 
-    /// Whether it would cross the word of another arrow.
+    /// Whether this arrow would cross the label of the other arrow.
     boolean crossesWordOf(Arrow other, double programY) {
         Box span = Box.around(0, topicY, 1, programY, 1);
         return span.overlaps(new Box(0, other.topicY - WORD_ROOM + 2, 1, WORD_ROOM - 4));

@@ -11,18 +11,18 @@ import java.util.List;
 final class CellWidths {
     static final double PITCH_MIN = 36;
 
-    /// The width of cells that have room to spare, as a multiple of their height.
+    /// The width of a cell when space is ample, as a multiple of its height.
     private static final double SHAPE = 1.35;
 
     private static final double PITCH_MAX = 200;
 
-    /// Long texts are cut to this before older records lose their cells.
+    /// Long texts are cut to this pitch before older records lose their cells.
     private static final double PITCH_CROWDED = 128;
 
-    /// A longer value does not make the cells wider. Its tip has it.
+    /// A wider value does not widen the cells. The cell's tooltip shows it.
     private static final double VALUE_MAX = 104;
 
-    /// Around a text, with the gap between two cells.
+    /// The padding around a text, including the gap between two cells.
     private static final double SPACING = 12;
 
     /// Widths grow in steps, so that cells seldom move.
@@ -40,10 +40,10 @@ final class CellWidths {
         return text.length() > CHARS_MAX ? text.substring(0, CHARS_MAX) + "…" : text;
     }
 
-    /// From one cell to the next: wide enough for keys and values if all records fit then, or else
-    /// for the keys.
+    /// The distance from one cell to the next. Cells are wide enough for keys and values if all
+    /// records then fit, or else only for the keys.
     ///
-    /// @param count of the cells in the longest log
+    /// @param count the number of cells in the longest log
     static double pitch(
             DrawingBuilder drawing,
             List<RecordRow> records,

@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// What a client id tells about the program that has the client.
+/// Derives the name and kind of a program from the ids of its clients.
 final class ClientIds {
     /// The ids that libraries and Kafka's tools choose. Unrelated programs share them.
     private static final Pattern DEFAULT =
@@ -27,7 +27,7 @@ final class ClientIds {
 
     private ClientIds() {}
 
-    /// Whether a library chose it, so that it is no good name for a program.
+    /// Whether the id is a library's default, and so no good name for a program.
     static boolean isDefault(String id) {
         return DEFAULT.matcher(id).matches();
     }

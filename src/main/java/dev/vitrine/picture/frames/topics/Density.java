@@ -1,6 +1,6 @@
 package dev.vitrine.picture.frames.topics;
 
-/// How much room the log of a partition gets. The most comes first.
+/// The heights in which a partition's log can be drawn, the largest first.
 enum Density {
     LARGE(46, true, 20),
     /// The lowest cells that show a value below the key.
@@ -8,9 +8,10 @@ enum Density {
     /// The cells still show values, and have no offsets below them.
     TIGHT(34, false, 8),
     LOW(22, false, 8),
-    /// The cells of [#LOW], without the line for words above them.
+    /// The cells of [#LOW], without the line for notes above them.
     LOWEST(22, false, 8),
-    /// Small cells without names, for more partitions than the stage reads records of.
+    /// Small cells without names. Used when there are too many partitions to read the records of
+    /// each.
     SQUARES(14, false, 8);
 
     private final double cellHeight;
@@ -35,7 +36,7 @@ enum Density {
         return this != LOWEST;
     }
 
-    /// Between two topics.
+    /// The vertical gap between the cards of two topics.
     double gap() {
         return gap;
     }

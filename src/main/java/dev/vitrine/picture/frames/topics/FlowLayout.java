@@ -34,10 +34,11 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Draws topics and programs in three columns: programs that only write, the topics, and programs
-/// that read. What a program writes lies below what it reads, so a cycle needs no special case. The
-/// drawing scrolls if it is too high.
+/// that read. A program's output topics lie below its input topics, so a cycle needs no special
+/// case. The drawing scrolls if it is too high.
 public final class FlowLayout implements DrawingSource {
-    /// The topics and programs that get a card. A line counts the others.
+    /// The maximum numbers of topics and programs that get a card. A line of text counts the
+    /// others.
     private static final int TOPICS_MAX = 40;
 
     private static final int PROGRAMS_MAX = 40;
@@ -77,12 +78,11 @@ public final class FlowLayout implements DrawingSource {
         this.foot = foot;
     }
 
-    /// @param contents the records in the logs
     public void setContents(RecordContents contents) {
         this.contents = contents;
     }
 
-    /// Gives a program that a lesson will start a card already, so that no other card moves then.
+    /// Adds a card for a program that a lesson will start later, so that no other card moves then.
     public void await(String name, String group, List<String> writes, List<String> reads) {
         coming =
                 Stream.concat(
@@ -100,7 +100,7 @@ public final class FlowLayout implements DrawingSource {
                         .toList();
     }
 
-    /// The caller redraws the picture.
+    /// Does not redraw the picture. The caller must do that.
     public void setFindings(TestOverlay findings) {
         this.findings = findings;
     }
@@ -266,7 +266,8 @@ public final class FlowLayout implements DrawingSource {
                 bottom, Math.max(sides.getFirst().bottom(), sides.getLast().bottom() - beside));
     }
 
-    /// The student's program stays at the right until it is clear that it only writes.
+    /// Whether the program belongs in the left column. The student's program stays at the right
+    /// until it is clear that it only writes.
     private static boolean onlyWrites(Program program) {
         return program.reads().isEmpty()
                 && program.group().isEmpty()
@@ -283,7 +284,7 @@ public final class FlowLayout implements DrawingSource {
                 return density;
             }
         }
-        // It scrolls anyway, so the cells can keep their values.
+        // The drawing scrolls anyway, so the cells can keep their values.
         return Density.TIGHT;
     }
 

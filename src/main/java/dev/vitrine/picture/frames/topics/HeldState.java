@@ -3,16 +3,18 @@ package dev.vitrine.picture.frames.topics;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.picture.shapes.DrawingInput;
 
-/// Gives a picture a new state at most ten times a second. The whole window follows each one.
+/// Throttles the snapshots of a picture to ten per second, because the whole window updates with
+/// each drawn snapshot.
 final class HeldState {
-    /// In the pulse's time.
+    /// Measured in the frame time of the pulse.
     private static final long HELD_MS = 100;
 
     private Snapshot snapshot = Snapshot.EMPTY;
     private long dueAtMs = Long.MIN_VALUE;
     private boolean isBehind;
 
-    /// The input with the state to draw.
+    /// Returns the input with the snapshot to draw: the new snapshot if it is due or the picture is
+    /// still, or else the held one.
     @SuppressWarnings("ReferenceEquality") // An unchanged snapshot is the same object.
     DrawingInput take(DrawingInput input) {
         if (input.snapshot() != snapshot && (input.isStill() || input.frameMs() >= dueAtMs)) {

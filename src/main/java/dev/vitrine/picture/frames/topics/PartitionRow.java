@@ -45,13 +45,13 @@ import java.util.stream.LongStream;
 
 /// One partition on the card of its topic: the leader's log, and below it the committed offsets.
 final class PartitionRow {
-    /// The cells that a row has at most.
+    /// The maximum number of named cells in a row.
     private static final int COLUMNS_MAX = 48;
 
     private static final int PAGES = 6;
     private static final double OFFSETS = 16;
 
-    /// The line for words, and the room for a frame around the cells below it.
+    /// The height of the line for notes, plus space for a frame around the cells below that line.
     private static final double WORDS = DrawingBuilder.PILL_HEIGHT + 3;
 
     private static final double GROUP_LINE = MarkNames.LINE;
@@ -59,7 +59,7 @@ final class PartitionRow {
     private static final double AFTER_END = 8;
     private static final double SQUARE_PITCH = 12;
 
-    /// The room before the cells for the number of older records.
+    /// The width reserved before the cells for the number of older records.
     private static final double OLDER = 72;
 
     private static final double FRAME = 2.5;
@@ -73,7 +73,7 @@ final class PartitionRow {
     private final List<TestOverlay.Mark> marks;
     private final List<GroupView> groups;
 
-    /// @param topicOrdinal decides the colour, which is the same as on the brokers
+    /// @param topicOrdinal decides the colour, which matches the partition's colour on the brokers
     PartitionRow(Sheet sheet, PartitionView partition, int topicOrdinal) {
         this.sheet = sheet;
         this.partition = partition;
@@ -89,7 +89,7 @@ final class PartitionRow {
         groups = sheet.scene().shownGroups().shown(partition.id());
     }
 
-    /// That of a topic's first partition.
+    /// The hue of a topic's first partition.
     static int hue(int topicOrdinal) {
         return topicOrdinal * HUES_PER_TOPIC;
     }
@@ -103,17 +103,18 @@ final class PartitionRow {
                 + BELOW;
     }
 
-    /// In a lesson a group has its line before it starts.
+    /// The number of lines for groups' marks. In a lesson a group has its line before it starts.
     private int lines() {
         return showsPastCommit() ? 0 : sheet.scene().shownGroups().lines(id(), 1);
     }
 
-    /// The present marks of the groups would contradict it.
+    /// Whether the overlay marks an earlier committed offset. The groups' current marks would
+    /// contradict that mark, so they are hidden.
     private boolean showsPastCommit() {
         return marks.stream().anyMatch(TestOverlay.Committed.class::isInstance);
     }
 
-    /// The line above the cells.
+    /// The height of the line for notes above the cells; 0 if there is none.
     double wordsHeight(Density density) {
         return !sheet.isLesson() || !density.hasLineForWords() ? 0 : WORDS;
     }
@@ -152,7 +153,7 @@ final class PartitionRow {
         if (count() <= columns) {
             return 0;
         }
-        // Cells move several places at once, so that a record stays where it is for a while.
+        // Scroll by several cells at once, so that a record keeps its position for a while.
         long page = Math.max(1, columns / PAGES);
         long newest = Math.ceilDiv(count() - columns, page) * page;
         return marks.stream()
@@ -161,7 +162,7 @@ final class PartitionRow {
                 .reduce(newest, Math::min);
     }
 
-    /// @param room for the cells, and as high as [#height]
+    /// @param room the bounds of the row, as high as [#height]
     /// @param deleted why records of this topic are deleted; empty if that is not known
     void draw(Box room, double namedPitch, Density density, String deleted) {
         ReplicaView shown = log;
@@ -254,7 +255,7 @@ final class PartitionRow {
         marks.forEach(mark -> draw(mark, track, names));
     }
 
-    /// At the right end of each group's line.
+    /// Adds each group's lag as a note at the right end of the group's line.
     private void lags(Box room, double top) {
         List<GroupView> inOrder =
                 groups.stream().sorted(Comparator.comparing(GroupView::isShared)).toList();
@@ -293,7 +294,7 @@ final class PartitionRow {
         }
         for (long offset : offsets) {
             if (track.window().shows(offset)) {
-                // The inner frame keeps the red apart from the colour of the cell.
+                // The inner frame separates the red frame from the colour of the cell.
                 frame(track.cell(offset).inset(FRAME / 2), Sheet.CARD);
                 frame(track.cell(offset).inset(-FRAME / 2), Paint.of(Colour.DANGER));
             }
@@ -317,10 +318,15 @@ final class PartitionRow {
         };
     }
 
-    /// @param subject what a click selects
+    /// The label of a mark.
+    ///
+    /// @param subject the subject that a click selects
     private record Words(String id, String text, Colour colour, @Nullable Subject subject) {}
 
-    /// A sign points at the cell of its offset. An offset that has no place has no sign.
+    /// Draws the label of a mark, with the symbol `sign` pointing at the offset's cell. An offset
+    /// outside the window gets no symbol.
+    ///
+    /// @return the label's bounds; null if it was not drawn
     private @Nullable Box write(
             Words words, String sign, long offset, LogTrack track, MarkNames names) {
         OffsetWindow window = track.window();
@@ -347,7 +353,8 @@ final class PartitionRow {
         return box;
     }
 
-    /// The middle of a record's cell. The place after the last record is close to that record.
+    /// The x that a mark points at: the middle of the record's cell, or for the log end a point
+    /// just after the last record.
     private double place(long offset, LogTrack track) {
         Box cell = track.cell(offset);
         return offset < count() ? cell.centreX() : cell.x() + AFTER_END;
@@ -361,7 +368,7 @@ final class PartitionRow {
         return new Subject.OfPartition(id().topic(), id().partition());
     }
 
-    /// Whether something is the partition or one of its replicas.
+    /// Whether the subject is this partition or one of its replicas.
     boolean has(Subject subject) {
         return subject.equals(subject())
                 || (subject instanceof Subject.OfReplica(String topic, int number, int _)

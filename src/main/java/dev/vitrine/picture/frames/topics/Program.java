@@ -6,13 +6,13 @@ import dev.vitrine.model.projection.snapshot.TopicUse;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Clients that belong together, and have one card.
+/// Clients that belong to one application, and share one card.
 ///
 /// @param id unique, and the same in every frame
 /// @param group empty for none
-/// @param clients none for a group whose members have left long ago
-/// @param writes topics that exist
-/// @param reads topics that exist
+/// @param clients empty for a group whose members left long ago
+/// @param writes only topics that exist
+/// @param reads only topics that exist
 record Program(
         String id,
         String title,
@@ -34,7 +34,7 @@ record Program(
         return kind == Kind.STREAMS;
     }
 
-    /// What a click on its card selects.
+    /// The subject that a click on the program's card selects.
     Subject subject() {
         if (!group.isEmpty() && (clients.size() != 1 || !isHere)) {
             return new Subject.OfGroup(group);
@@ -46,7 +46,7 @@ record Program(
                 .orElse(new Subject.OfCluster());
     }
 
-    /// Its group and its clients.
+    /// The program's group and clients, as subjects.
     List<Subject> about() {
         return Stream.<Subject>concat(
                         Stream.of(group).filter(name -> !name.isEmpty()).map(Subject.OfGroup::new),
@@ -55,7 +55,7 @@ record Program(
                 .toList();
     }
 
-    /// Whether something is the program or a part of it.
+    /// Whether the subject is the program's group, a member of that group, or one of its clients.
     boolean has(Subject subject) {
         return switch (subject) {
             case Subject.OfGroup(String name) -> name.equals(group);

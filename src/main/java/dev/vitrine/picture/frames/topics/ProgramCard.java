@@ -31,10 +31,10 @@ final class ProgramCard {
     private static final double LEADING = 3;
     private static final int LINES_MAX = 3;
 
-    /// The clients that a tip lists.
+    /// The maximum number of clients in the tooltip.
     private static final int LISTED_MAX = 8;
 
-    /// The consumers that get a line each. For more, one line has their sum.
+    /// The maximum number of consumers that get a line each. With more, one line shows their sum.
     private static final int READERS_MAX = 3;
 
     private final Sheet sheet;
@@ -67,7 +67,7 @@ final class ProgramCard {
         if (own != null) {
             add(own.trouble(), TextStyle.NAME, Colour.DANGER_TEXT, 0);
         } else if (!program.isHere()) {
-            // A broker cannot know whether a program from outside runs.
+            // A broker cannot know whether an external program is running.
             boolean isKnown = program.clients().stream().allMatch(TopicUse::inApp);
             fact(say(isKnown ? "not running" : "not connected"), Colour.MUTED);
         }
@@ -103,7 +103,8 @@ final class ProgramCard {
         }
     }
 
-    /// A lesson speaks of single consumers, such as the one that replaces another.
+    /// Adds the number of records read. In a lesson each consumer gets a line, because the text
+    /// speaks of single consumers, such as one that replaces another.
     private void addRead() {
         List<ClientView> readers =
                 clients.stream().filter(each -> each.consumed() != null).toList();
@@ -115,7 +116,7 @@ final class ProgramCard {
             }
         } else if (!readers.isEmpty() && hasAllClients()) {
             long count = readers.stream().mapToLong(ProgramCard::read).sum();
-            // A record on which a consumer failed is read, and does not count.
+            // The count omits records that a consumer read but failed on, so say "done".
             boolean mayFail =
                     readers.stream().anyMatch(each -> new ShownConsumer(each.settings()).mayFail());
             fact(say(mayFail ? "has done %s" : "has read %s", grouped(count)), Colour.MUTED);
@@ -127,8 +128,8 @@ final class ProgramCard {
         return consumed == null ? 0 : consumed.consumed();
     }
 
-    /// What the brokers have seen. Kafka Streams also writes and reads its own topics, so its
-    /// totals would confuse.
+    /// Adds the settings and totals that the brokers have seen of external clients. Omits the
+    /// totals of Kafka Streams, which would confuse because they include its own topics.
     private void addOutsideFacts() {
         List<OutsideClient> seen =
                 clients.stream().map(ClientView::outside).filter(Objects::nonNull).toList();
@@ -153,7 +154,8 @@ final class ProgramCard {
         }
     }
 
-    /// The totals of a client go with its card. A sum without them would look like a loss.
+    /// Whether the snapshot still has every client of the program. A forgotten client's totals are
+    /// gone, and a sum without them would look like lost records.
     private boolean hasAllClients() {
         return clients.size() == program.clients().size();
     }
@@ -174,7 +176,6 @@ final class ProgramCard {
         return program;
     }
 
-    /// The height that its lines need.
     double height() {
         return 2 * PADDING + lines.stream().mapToDouble(ProgramCard::height).sum();
     }
@@ -221,7 +222,8 @@ final class ProgramCard {
                                 .with(SignMeaning.ofThing(colour(), program.about())));
     }
 
-    /// Says beside a straight arrow why Kafka Streams writes there, if the card has room.
+    /// Labels a straight arrow with the reason why Kafka Streams writes to that topic, if the card
+    /// has space for the label.
     void explain(Arrow arrow, Box box) {
         if (!program.isStreams() || !arrow.writes() || arrow.topicY() < box.y() + height()) {
             return;

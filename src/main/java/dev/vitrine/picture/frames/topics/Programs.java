@@ -22,24 +22,25 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Finds the programs of a snapshot. A broker only sees clients. They are one program if they
+/// Groups the clients of a snapshot into programs, because a broker only sees clients. Clients are
+/// one program if they
 ///
 /// - are in one group, or commit offsets for it in a transaction,
 /// - belong to one application of Kafka Streams,
 /// - have the same name but for their role, or the name of a group: `billing-producer`, or
-/// - are a consumer of the app and its own producers.
+/// - are a consumer inside Vitrine and its own producers.
 final class Programs {
     private final Snapshot snapshot;
     private final TestOverlay.@Nullable OwnProgram own;
     private final List<Family> families = new ArrayList<>();
 
-    /// Clients, and all names under which they are known.
+    /// The clients of one program, and all keys under which they are known.
     private record Family(Set<Key> keys, List<TopicUse> clients) {}
 
     private record Key(Space space, String name) {}
 
     private enum Space {
-        /// Of groups, and of programs that their authors named.
+        /// The names of groups, and the names that authors gave their programs.
         NAME,
         CLIENT,
         OWN
@@ -50,9 +51,9 @@ final class Programs {
         this.own = own;
     }
 
-    /// In the order of their first client.
+    /// The programs in the order of their first client.
     ///
-    /// @param own the one program that all clients from outside belong to; null for none
+    /// @param own the one program that all external clients belong to; null for none
     static List<Program> of(Snapshot snapshot, TestOverlay.@Nullable OwnProgram own) {
         return new Programs(snapshot, own).find();
     }
@@ -105,7 +106,7 @@ final class Programs {
         return keys;
     }
 
-    /// Joins all families that share a key with the clients.
+    /// Adds the clients, and merges all families that share a key with them.
     private void add(Set<Key> keys, List<TopicUse> clients) {
         Family first = null;
         for (Family other : List.copyOf(families)) {
@@ -127,7 +128,8 @@ final class Programs {
         }
     }
 
-    /// Each group has its own offsets, and so its own card.
+    /// Clients of different groups are never merged, except in the student's program. Each group
+    /// has its own offsets, and so its own card.
     private static boolean isOfAnotherGroup(Family family, List<TopicUse> clients) {
         String one = group(family.clients);
         String other = group(clients);
@@ -197,7 +199,7 @@ final class Programs {
                 student != null ? (student.isRunning() && !clients.isEmpty()) : isHere);
     }
 
-    /// What a client reads now, or else what it has read.
+    /// The topics that an external client fetches now, or else all that the client has read.
     private List<String> reads(TopicUse use) {
         List<String> now =
                 views(List.of(use))
@@ -208,8 +210,8 @@ final class Programs {
         return now.isEmpty() || use.inApp() ? use.reads() : now;
     }
 
-    /// An application has its topics before their first record. It reads a changelog only while it
-    /// starts.
+    /// Adds the internal topics of a Kafka Streams application, even before their first record. A
+    /// changelog counts only as written, because the application reads it only at start-up.
     private void addInternalTopics(String application, Set<String> writes, Set<String> reads) {
         for (TopicView topic : snapshot.topics()) {
             switch (TopicKind.of(topic.name(), application)) {
@@ -258,7 +260,8 @@ final class Programs {
         return clients.stream().map(use -> use.in(snapshot)).filter(Objects::nonNull);
     }
 
-    /// A program that has left stays while something of it does: records or committed offsets.
+    /// Whether the program gets a card. A program that has left keeps its card while its records or
+    /// committed offsets remain.
     private boolean isShown(Program program) {
         if (program.kind() == Program.Kind.OWN || !program.writes().isEmpty()) {
             return true;
@@ -270,7 +273,7 @@ final class Programs {
                         || (group != null && group.isLagKnown()));
     }
 
-    /// Whether it has left, and the same command has run again. Then one card is enough.
+    /// Whether the program has left, and the same command has run again. Then one card is enough.
     private static boolean isReplaced(Program program, List<Program> all) {
         if (program.isHere() || !program.group().isEmpty() || program.clients().size() != 1) {
             return false;

@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/// What all parts of one drawing need.
+/// The inputs and text helpers that all parts of one drawing of topics and programs share.
 record Sheet(
         DrawingBuilder drawing,
         Placer placer,
@@ -32,19 +32,19 @@ record Sheet(
     private static final double RADIUS = 12;
     private static final String ELLIPSIS = "…";
 
-    /// No card has room for more. Cutting a text first keeps a huge one cheap.
+    /// More characters fit on no card. Cutting a huge text first keeps measuring it cheap.
     private static final int CHARS_MAX = 300;
 
     Snapshot snapshot() {
         return input.snapshot();
     }
 
-    /// What the picture calls a client or a group.
+    /// The display name of a client or a group.
     String nameOf(String id) {
         return scene.nameOf(id);
     }
 
-    /// Whether such a thing is selected or pointed at.
+    /// Whether a matching subject is selected or pointed at.
     boolean isLit(Predicate<Subject> isMeant) {
         Subject selection = input.selection();
         return (selection != null && isMeant.test(selection))
@@ -57,8 +57,8 @@ record Sheet(
         drawing.add(new Shape.Plate(box, RADIUS, CARD, Paint.of(edge), isLit ? 2 : 1, dash));
     }
 
-    /// Breaks a text at spaces, and a long name also at its separators. If the lines are too few,
-    /// the last one has the end of the text: names often differ only there.
+    /// Wraps a text at spaces, and a long name also at its separators. If the text needs more than
+    /// `linesMax` lines, the last line keeps its end, because names often differ only there.
     List<String> lines(String text, TextStyle style, double width, int linesMax) {
         List<String> lines = new ArrayList<>();
         String rest =

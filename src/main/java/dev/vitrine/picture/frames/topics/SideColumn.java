@@ -9,8 +9,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// The programs on one side of the topics, with their arrows. A card stands beside its topics, and
-/// reaches from the first to the last of them where it can. Then its arrows are straight.
+/// Lays out and draws the programs on one side of the topics, with their arrows. Where possible, a
+/// card spans from its first to its last topic, so that its arrows are straight.
 final class SideColumn {
     private static final double GAP = 10;
 
@@ -26,8 +26,8 @@ final class SideColumn {
     private final List<ProgramCard> cards;
     private final List<Box> boxes = new ArrayList<>();
 
-    /// @param room of the column. Cards that do not fit go on below it
-    /// @param topics from the top down
+    /// @param room the bounds of the column. Cards that do not fit continue below it
+    /// @param topics the topics' cards with their bounds, from the top down
     SideColumn(Sheet sheet, List<Program> programs, Box room, Map<TopicCard, Box> topics) {
         this.sheet = sheet;
         this.room = room;
@@ -37,7 +37,8 @@ final class SideColumn {
                 programs.stream()
                         .sorted(
                                 Comparator.<Program>comparingInt(each -> first(each, names))
-                                        // One that goes on to later topics is the lower one.
+                                        // Of two programs with the same first topic, the one with
+                                        // more topics is lower.
                                         .thenComparingInt(
                                                 each -> each.reads().size() + each.writes().size()))
                         .toList();
@@ -77,7 +78,8 @@ final class SideColumn {
         return arrows.stream().filter(arrow -> arrow.program().equals(card.program())).toList();
     }
 
-    /// Where the arrows of a card touch the topics; the middle of the column if it has none.
+    /// The range of y in which a card's arrows touch the topics; the middle of the column if the
+    /// card has no arrows.
     private DoubleSummaryStatistics span(ProgramCard card) {
         DoubleSummaryStatistics span =
                 arrowsOf(card).stream().mapToDouble(Arrow::topicY).summaryStatistics();
@@ -92,7 +94,7 @@ final class SideColumn {
         for (int i = 0; i < cards.size(); i++) {
             ProgramCard card = cards.get(i);
             DoubleSummaryStatistics span = span(card);
-            // It does not depend on the height, so the name stays when a card grows.
+            // The preferred top does not depend on the height, so the name stays when a card grows.
             double top = Math.max(free, span.getMin() - INSET - GAP);
             double next =
                     i + 1 < cards.size()
@@ -106,7 +108,7 @@ final class SideColumn {
         pullUp();
     }
 
-    /// Moves cards that end below the column into the free room above them.
+    /// Moves cards that end below the column into the free space above them.
     private void pullUp() {
         double needed = cards.stream().mapToDouble(card -> card.height() + GAP).sum() - GAP;
         double limit = Math.max(room.bottom(), room.y() + needed);
@@ -153,7 +155,8 @@ final class SideColumn {
         }
     }
 
-    /// Finds where arrows touch a card: at their own height if they can, and in their order.
+    /// Stores in `ends` the y at which each arrow touches the card. Arrows keep their order, and
+    /// are straight if possible.
     private static void addEnds(List<Arrow> arrows, Box card, Map<Arrow, Double> ends) {
         double last = card.bottom() - INSET + 2;
         double free = card.y() + INSET - 2;

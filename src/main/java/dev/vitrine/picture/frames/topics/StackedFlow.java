@@ -58,7 +58,7 @@ final class StackedFlow {
         return flow.y - GAP;
     }
 
-    /// Takes the programs that belong here out of the list.
+    /// Removes the matching programs from `left`, and places their cards at the current y.
     private void place(List<Program> left, Predicate<Program> belongs) {
         List<Program> here = left.stream().filter(belongs).toList();
         left.removeAll(here);
@@ -87,7 +87,8 @@ final class StackedFlow {
         });
     }
 
-    /// The corners from a program to a topic. Records go in at the left, and out at the right.
+    /// The corner points of the route from a program to a topic. Records enter a topic at the left,
+    /// and leave it at the right.
     private List<Point> way(Box program, Box topic, boolean writes) {
         boolean isDown = topic.y() > program.y();
         double x = Math.rint(program.centreX() + (writes ? -2 : 2) * LANE);
@@ -112,7 +113,7 @@ final class StackedFlow {
     private void arrow(List<Point> way, Program program, TopicCard topic) {
         Point tip = way.getLast();
         Point before = way.get(way.size() - 2);
-        // The last part of the way is horizontal or vertical.
+        // The last segment of the route is horizontal or vertical.
         double backX = HEAD * Math.signum(before.x() - tip.x());
         double backY = HEAD * Math.signum(before.y() - tip.y());
         path(way, topic, program.isHere() ? Shape.Dash.SOLID : Shape.Dash.DASHED);

@@ -7,20 +7,21 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.Set;
 
-/// What the test of an exercise adds to the picture. Its texts are in the window's language.
+/// The card and marks that the test of an exercise adds to the picture. The texts are translated
+/// already.
 ///
-/// @param own the card for all clients from outside; null gives each program its own
+/// @param own one card for all external clients; null gives each program its own
 public record TestOverlay(@Nullable OwnProgram own, List<Mark> marks) {
     public static final TestOverlay NONE = new TestOverlay(null, List.of());
 
-    /// The student's program. It has a card before it connects, too.
+    /// The student's program, which has a card even before it connects.
     ///
-    /// @param group the one that the task names; empty for none
-    /// @param trouble what happened to it, such as a kill; empty for nothing
+    /// @param group the group that the task names; empty for none
+    /// @param trouble a text about a fault of the program, such as a kill; empty for none
     public record OwnProgram(
             String title, String command, String group, String trouble, boolean isRunning) {}
 
-    /// Words below a log.
+    /// A label below a partition's log.
     public sealed interface Mark {
         TopicPartition partition();
 
@@ -33,8 +34,8 @@ public record TestOverlay(@Nullable OwnProgram own, List<Mark> marks) {
     public record Records(TopicPartition partition, List<Long> offsets, String text)
             implements Mark {}
 
-    /// The same for records whose offsets are not known. If the log has none of these values, the
-    /// words stand alone.
+    /// Wrong records that are known only by their values. Each gets a frame. If the log has none of
+    /// these values, only the label is drawn.
     public record Alike(TopicPartition partition, Set<String> values, String text)
             implements Mark {}
 

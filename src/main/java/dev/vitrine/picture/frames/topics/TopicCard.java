@@ -21,7 +21,7 @@ import java.util.List;
 
 /// The card of a topic: its name, what it is for, and its partitions.
 final class TopicCard {
-    /// The partitions that a card shows. A line counts the others.
+    /// The maximum number of partitions on a card. A line of text counts the others.
     private static final int ROWS_MAX = 12;
 
     private static final double PADDING = 14;
@@ -191,7 +191,7 @@ final class TopicCard {
         }
     }
 
-    /// The number of a partition, before its log.
+    /// Draws the number of a partition before its log.
     private void number(PartitionRow row, Box box) {
         boolean isLit = sheet.isLit(row::has);
         Paint ground = isLit ? Paint.of(Colour.ACCENT) : Sheet.CARD;

@@ -4,7 +4,7 @@ import static dev.vitrine.support.text.Texts.say;
 
 import java.util.List;
 
-/// What a topic is for. Kafka Streams creates topics for itself, and their names tell.
+/// Tells the internal topics of Kafka Streams from plain topics, by their names.
 enum TopicKind {
     REPARTITION,
     CHANGELOG,
@@ -30,7 +30,7 @@ enum TopicKind {
                 .orElse(PLAIN);
     }
 
-    /// In plain words; empty for a plain topic.
+    /// The topic's purpose, for the user; empty for a plain topic.
     String explanation() {
         return switch (this) {
             case REPARTITION ->

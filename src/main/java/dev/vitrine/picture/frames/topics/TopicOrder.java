@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// Orders topics so that what a program writes follows what it reads. A cycle begins at its oldest
-/// topic. Then come the topics that no program uses, and last those in which programs keep their
-/// state. Those of a running Streams application stay on the way of its records.
+/// Orders topics so that a program's output topics follow its input topics. A cycle begins at its
+/// oldest topic. Unused topics come next, and last the topics in which programs keep their state.
+/// The internal topics of a running Kafka Streams application stay in the order of its data flow.
 final class TopicOrder {
-    /// Those that programs use: Kafka Streams' own first, then the oldest.
+    /// The topics that programs use: Kafka Streams' internal topics first, then the oldest.
     private final List<TopicView> used;
 
     /// By topic: the other topics that its writers read.
@@ -41,7 +41,7 @@ final class TopicOrder {
                         .toList();
     }
 
-    /// Without Kafka's internal topics.
+    /// The topics in order, without Kafka's internal topics.
     static List<TopicView> of(Snapshot snapshot, List<Program> programs) {
         List<TopicView> topics =
                 snapshot.topics().stream()
@@ -72,7 +72,7 @@ final class TopicOrder {
         return placed.containsAll(sources(topic));
     }
 
-    /// Places a topic, and then those that waited for it.
+    /// Appends a topic to the order, and then each topic for which it was the last missing source.
     private void place(TopicView topic) {
         if (placed.add(topic.name())) {
             for (TopicView next : used) {

@@ -3,11 +3,11 @@
 ///
 /// Start with [FlowLayout], which draws a snapshot. Then read
 ///
-/// 1. `Programs`: which clients are one `Program`. `ClientIds` knows what client ids tell, and
-///    `TopicKind` what the names of Kafka Streams' topics tell
+/// 1. `Programs`: which clients are one `Program`. `ClientIds` interprets client ids, and
+///    `TopicKind` the names of Kafka Streams' topics
 /// 2. `TopicOrder`: the topics from the top down, in the order in which records pass them
 /// 3. `TopicCard`: a topic with a `PartitionRow` for each partition, as high as the `Density` says.
 ///    `CellWidths` fits the cells to their texts, and the package `picture.logs` draws them
-/// 4. `SideColumn`: the places of the `ProgramCard`s beside the topics, and the `Arrow`s between
-/// 5. [TestOverlay]: what the test of an exercise adds
+/// 4. `SideColumn`: the positions of the `ProgramCard`s beside the topics, and the `Arrow`s between
+/// 5. [TestOverlay]: the card and marks that the test of an exercise adds
 package dev.vitrine.picture.frames.topics;

@@ -7,11 +7,11 @@ import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.picture.shapes.TakenPlaces;
 import dev.vitrine.picture.signs.Note;
 
-/// Draws a producer's `UsualAnswer` where it arrives: beside its card, above or below its line.
+/// Draws a producer's `UsualAnswer` as a label beside its card, above or below its wire.
 final class AnswerNote {
     private static final double SPACING = 2;
 
-    /// Between the line and the words.
+    /// The gap between the wire and the label.
     private static final double CLEAR = 6;
 
     private AnswerNote() {}

@@ -23,7 +23,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Draws an [Exchange] on a horizontal part of the producer's line.
+/// Draws an [Exchange] on a horizontal part of the producer's wire.
 ///
 /// ```text
 ///      sent again
@@ -32,16 +32,17 @@ import java.util.stream.Stream;
 ///     answer lost       what the barrier does
 /// ```
 final class ExchangeLane {
-    /// What the line needs at its ends to reach the height of the lane.
+    /// The width of the curve in which the wire reaches the lane. `END_BEND` is the curve at the
+    /// broker.
     private static final double BEND = 22;
 
     private static final double END_BEND = 14;
     private static final double SPACING = 3;
 
-    /// Between the line and the words, where no cells are.
+    /// The gap between the wire and the labels, if the lane has no cells.
     private static final double CLEAR = 7;
 
-    /// Left of an answer, for its arrowhead or its barrier.
+    /// The width left of an answer for its arrowhead or its barrier.
     private static final double TIP = 14;
 
     private static final double REQUEST_BAR = 32;
@@ -60,9 +61,9 @@ final class ExchangeLane {
     private final WrappedPill answer;
     private final WrappedPill barrier;
 
-    /// @param left the edge of the producers' cards
-    /// @param right the edge of the brokers' cards
-    /// @param card that of its broker
+    /// @param left the right edge of the producers' cards
+    /// @param right the left edge of the brokers' cards
+    /// @param card the bounds of the card of the exchange's broker
     ExchangeLane(
             DrawingBuilder measure,
             StageScene scene,
@@ -96,12 +97,12 @@ final class ExchangeLane {
         return exchange;
     }
 
-    /// From the line to the top of the signs.
+    /// The distance from the wire to the top of the signs.
     double above() {
         return half() + again.height();
     }
 
-    /// From the line to the bottom of the signs.
+    /// The distance from the wire to the bottom of the signs.
     double below() {
         return half() + answerHeight() + barrier.height();
     }
@@ -123,7 +124,7 @@ final class ExchangeLane {
         return (left + BEND + right) / 2;
     }
 
-    /// The horizontal part of the line.
+    /// The horizontal part of the wire.
     ///
     /// @param cardX the left edge of the broker's card
     Shape.Wire.HorizontalRun run(double y, double cardX) {
@@ -134,7 +135,7 @@ final class ExchangeLane {
         return right - AFTER_BAR;
     }
 
-    /// Draws the line. It is dotted behind a barrier.
+    /// Draws the wire, dotted behind a barrier.
     void drawWire(DrawingBuilder drawing, Shape.Wire wire, double y, double cardX) {
         if (!exchange.kind().stopsRequest() || exchange.kind().isBroken()) {
             drawing.add(wire);
@@ -150,7 +151,9 @@ final class ExchangeLane {
                         .through(new Shape.Wire.HorizontalRun(x + 1, cardX - END_BEND, y)));
     }
 
-    /// @param y of the line
+    /// Draws the cells, labels and barriers of the lane.
+    ///
+    /// @param y the y of the wire
     /// @return the box around the signs
     Box draw(DrawingBuilder drawing, Palette palette, double y, TakenPlaces taken) {
         Kind kind = exchange.kind();
@@ -213,7 +216,7 @@ final class ExchangeLane {
         return strip.draw(drawing, palette, x, y, hue, isTaken);
     }
 
-    /// The answer comes from the right, and ends at a barrier.
+    /// Draws an answer that comes from the right and ends at a barrier, and returns its bounds.
     private Box drawStoppedAnswer(DrawingBuilder drawing, double top) {
         double y = Math.round(top + (answerHeight() - SPACING) / 2);
         double x = answer.isShown() ? answerX() : centre() + TIP / 2;
@@ -229,7 +232,8 @@ final class ExchangeLane {
         return bar.union(box);
     }
 
-    /// An answer begins at its broker's card. Beside another card it has only a short arrow.
+    /// Draws the answer's arrow from the broker's card. If the lane is beside another card, the
+    /// arrow is only short.
     private void arrow(DrawingBuilder drawing, double toX, double y, Paint paint) {
         boolean isBeside = card.contains(right + END_BEND + 1, y);
         LineMarks.arrow(drawing, isBeside ? card.x() : toX + 2 * TIP, toX, y, paint);

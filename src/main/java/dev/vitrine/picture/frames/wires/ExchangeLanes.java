@@ -13,12 +13,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/// Gives each [Exchange] a height between the producers and the brokers: that of the broker's row,
-/// or the nearest free one.
+/// Places a lane for each [Exchange] between the producers and the brokers: at the y of the
+/// broker's row, or at the nearest free y.
 public final class ExchangeLanes {
     private static final double SPACING = 8;
 
-    /// @param y of the line
+    /// @param y the y of the lane's wire
     record Placed(ExchangeLane lane, double y) {}
 
     private ExchangeLanes() {}
@@ -28,7 +28,8 @@ public final class ExchangeLanes {
         return List.of(Math.rint(StageGeometry.clamp(stageWidth * 0.16, 150, 220)), 130.0, 110.0);
     }
 
-    /// From top to bottom. If not all have room, those of ended connections go first.
+    /// The lanes from top to bottom. If not all fit, the lanes of broken connections are dropped
+    /// first.
     static List<Placed> place(
             DrawingBuilder measure,
             StageScene scene,
@@ -50,7 +51,8 @@ public final class ExchangeLanes {
                     // At the height of the log, a throttle would seem to stop the other producers
                     // too.
                     y = each.kind() == Exchange.Kind.THROTTLED ? Math.round(own.centreY()) : y;
-                    // Beside another producer's card the answer would seem to be for that one.
+                    // Beside another producer's card, the answer would seem to be for that
+                    // producer.
                     y = StageGeometry.clamp(y, own.y() + lane.above(), own.bottom() - lane.below());
                 }
                 lanes.add(new Placed(lane, y));
@@ -67,7 +69,7 @@ public final class ExchangeLanes {
         return apart(lanes, bottom);
     }
 
-    /// Where the line reaches the broker's card.
+    /// The y at which the wire reaches the broker's card.
     static double endY(Exchange exchange, BrokerCards brokers) {
         return exchange.partitions().size() == 1
                 ? brokers.wireY(exchange.node(), exchange.partitions().getFirst())

@@ -40,7 +40,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Draws held, delayed and dropped frames at their places on the wires.
+/// Draws held, delayed and dropped frames (requests and responses) on the wires.
 ///
 /// ```text
 /// held      a ring with two bars, near the node at which it waits
@@ -52,7 +52,7 @@ import java.util.stream.Stream;
 /// An arrowhead at each ring shows its direction. Frames without a wire on the stage, such as those
 /// of a client without a name yet, are counted at the card of the broker at which they wait.
 ///
-/// @param lines as they were drawn
+/// @param lines the wires, drawn already
 /// @param nodes in the order of their cards
 public record HeldFrames(
         LinkLines lines,
@@ -66,7 +66,7 @@ public record HeldFrames(
     /// From an end of the wire to the centre of the nearest ring.
     private static final double MARGIN = 15;
 
-    /// Where a held frame is drawn, as a share of the way: at the receiver or at the sender.
+    /// The position of a held frame, as a share of the path: at the receiver or at the sender.
     private static final double AT_RECEIVER = 0.8;
 
     private static final double AT_SENDER = 0.5;
@@ -74,24 +74,24 @@ public record HeldFrames(
     private static final double COUNT_HEIGHT = 17;
     private static final double LABEL_SPACING = 5;
 
-    /// What the buttons of a card take at its right.
+    /// The width of the buttons at the right of a broker's card.
     private static final double BUTTONS = 106;
 
     /// How long a dropped frame is shown.
     private static final long SWALLOWED_MS = 3_000;
 
-    /// The frame of the in-sync replicas reaches this far into the gap beside the brokers.
+    /// The border around the in-sync replicas reaches this far into the gap beside the brokers.
     private static final double FRAME_SPACING = 5;
 
-    /// Frames that the tip of a count names.
+    /// The maximum number of frames in the tooltip of a count.
     private static final int LISTED_MAX = 8;
 
-    /// The distance between two places to try for a dropped frame.
+    /// The step between candidate positions of a dropped frame, as a share of the path.
     private static final double SWALLOWED_STEP = 0.05;
 
     private static final Paint ON = Paint.of(Colour.STAGE);
 
-    /// How many there are in all: `49 messages held, 1 delayed`, or `49 held, 1 delayed` in
+    /// Counts all waiting frames: `49 messages held, 1 delayed`, or `49 held, 1 delayed` if
     /// `brief`; empty for none.
     public static String summary(FrameTraffic traffic, boolean brief) {
         long held = traffic.waiting().stream().filter(Held::isHeld).count();
@@ -116,7 +116,7 @@ public record HeldFrames(
         return say("%s {message|messages}", count);
     }
 
-    /// @param taken for this frame
+    /// @param taken the occupied areas of this drawing
     public void draw(
             DrawingBuilder drawing, DrawingInput input, StageOptions options, TakenPlaces taken) {
         FrameTraffic traffic = input.snapshot().traffic();
@@ -142,10 +142,11 @@ public record HeldFrames(
         return !options.showsInternals() && !frame.client().isEmpty();
     }
 
-    /// A lesson stops the time while the student reads. That is no fault, and has no sign.
+    /// Hides frames that wait only because a lesson stops the time while the student reads. That is
+    /// no fault, and has no sign.
     private static boolean isShown(Held frame, FrameTraffic traffic, StageOptions options) {
         if (options.isLesson() && Replication.isHeldCopy(frame)) {
-            // The follower has a barrier.
+            // A barrier at the follower shows this frame already.
             return false;
         }
         if (!options.isLesson() || !traffic.paused() || !frame.isHeld()) {
@@ -222,7 +223,7 @@ public record HeldFrames(
         return first + (more > 0 ? "\n" + say("and %s more", more) : "");
     }
 
-    /// A single drawing.
+    /// Draws the frames once, and holds the state of that pass.
     private final class Layer {
         private final DrawingBuilder drawing;
         private final DrawingInput input;
@@ -233,10 +234,10 @@ public record HeldFrames(
         private final boolean isLesson;
         private final TakenPlaces taken;
 
-        /// Frames without a place on a wire, by the broker at which they wait.
+        /// Frames that get no ring on a wire, by the broker at which they wait.
         private final Map<Integer, List<Held>> without = new TreeMap<>();
 
-        /// They come last, so that they keep away from all rings and lines.
+        /// Labels are drawn last, so that they avoid all rings and lines.
         private final List<Runnable> labels = new ArrayList<>();
 
         Layer(
@@ -326,7 +327,6 @@ public record HeldFrames(
             return taken.hasOnlyLines(box) && isInGap(box);
         }
 
-        // ---- a queue ---------------------------------------------------------------------------
 
         private void queue(LinkPath path, Ends ends, List<Held> frames) {
             List<Held> ordered = new ArrayList<>(frames);
@@ -362,9 +362,11 @@ public record HeldFrames(
             }
         }
 
-        /// The nearest free place at or behind one; NaN when there is none.
+        /// The nearest free position at or behind `preferredShare`, as a share of the path; NaN if
+        /// there is none.
         ///
-        /// @param isLast otherwise a count must fit behind it
+        /// @param isLast whether the frame is the last of its queue. Otherwise a count must fit
+        ///   behind it
         private double free(
                 LinkPath path, double preferredShare, double margin, double step, boolean isLast) {
             double least = margin + (isLast ? 0 : step * 1.4);
@@ -381,7 +383,8 @@ public record HeldFrames(
             return Box.around(at.x(), at.y(), at.x(), at.y(), reach);
         }
 
-        /// How far along a frame is.
+        /// A frame's position as a share of its path. A held frame stands still, and a delayed
+        /// frame moves with time.
         private double preferredShare(Held frame) {
             if (frame.isHeld() || frame.untilMs() <= frame.sinceMs()) {
                 return frame.node() == frame.to() ? AT_RECEIVER : AT_SENDER;
@@ -430,7 +433,7 @@ public record HeldFrames(
                             new Subject.OfFrame(frame.frame())));
         }
 
-        /// An arrowhead before the ring.
+        /// Draws an arrowhead before the ring at `at`, pointing towards `ahead`.
         private void point(Point at, Point ahead, Paint colour) {
             double length = Math.hypot(ahead.x() - at.x(), ahead.y() - at.y());
             if (length < 1e-6) {
@@ -456,13 +459,13 @@ public record HeldFrames(
                             Shape.Dash.SOLID));
         }
 
-        /// The API of a queue's first frame, if there is free room.
+        /// Labels a queue's first frame with its API, if the label fits.
         private void name(Held frame, Point at) {
             labels.add(
                     () -> write(Fault.apiName(frame.apiKey()), at, TextStyle.SMALL, Colour.TEXT));
         }
 
-        /// Above, below or beside a ring.
+        /// Draws a label above, below or beside a ring, or not at all if no position is free.
         private void write(String text, Point at, TextStyle style, Colour colour) {
             double width = drawing.width(text, style);
             double height = style.height();
@@ -478,7 +481,7 @@ public record HeldFrames(
                             box -> drawing.label(box.x(), box.centreY(), text, style, colour, ON));
         }
 
-        /// Whether it lies between the columns.
+        /// Whether the box lies in a gap between the brokers and a column of clients.
         private boolean isInGap(Box box) {
             boolean isLeft =
                     box.x() >= geometry.clients().right() + 2
@@ -489,7 +492,8 @@ public record HeldFrames(
             return box.y() >= 0 && box.bottom() <= geometry.legend().y() && (isLeft || isRight);
         }
 
-        /// The number of frames that do not fit, at the end of their queue.
+        /// Draws the number of frames that do not fit, at the end of their queue or else at their
+        /// broker's card.
         private void more(
                 LinkPath path,
                 Ends ends,
@@ -524,18 +528,18 @@ public record HeldFrames(
             taken.reserve(box);
         }
 
-        /// Frames without a wire, counted at a card.
+        /// Draws the number of frames without a ring at the card of their node.
         private void atCard(int node, List<Held> frames) {
             Box card = paths.card(node);
             if (card == null) {
                 return;
             }
-            // A student would take a message for a record.
+            // Lessons avoid the word "message", which a student would take for a record.
             String words =
                     isLesson
                             ? say("%s held up in the network", frames.size())
                             : say("%s held up", messages(frames.size()));
-            // The words of the in-sync frame stand on the left half of the same edge.
+            // The label of the in-sync replicas takes the left half of the same edge.
             double room = card.width() / 2 - BUTTONS - SPACING;
             boolean isTight = drawing.badgeWidth(words, TextStyle.SMALL_STRONG) > room;
             if (isTight) {

@@ -15,7 +15,7 @@ import java.util.List;
 public final class LineSigns {
     private LineSigns() {}
 
-    /// @param lines as they were drawn
+    /// @param lines the wires, drawn already
     public static void draw(
             DrawingBuilder drawing,
             Palette palette,

@@ -40,16 +40,19 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Draws the connections between clients and brokers as curves: one for each partition that a
-/// client uses, or with the internals one for the requests that it really sends.
+/// Draws the connections between clients and brokers as curved wires, one for each partition that a
+/// client uses. With the internals shown, the wires follow the requests that the client really
+/// sends.
 public final class LinkLines implements Routes {
-    /// Coloured wires between a client and a broker; for more partitions there is one grey wire.
+    /// The maximum number of coloured wires between a client and a broker. More partitions share
+    /// one grey wire.
     private static final int PARTITIONS_MAX = 3;
 
     /// How long a broken wire to a stopped broker is shown.
     private static final long BROKEN_MS = 12_000;
 
-    /// The client must have used the broker within this time before it stopped.
+    /// A broken wire is shown only if the client used the broker within this time before the broker
+    /// stopped.
     private static final long BROKEN_FRESH_MS = 5_000;
 
     private static final double WIDTH = 1.5;
@@ -95,7 +98,8 @@ public final class LinkLines implements Routes {
     private final Map<Key, Shape.Wire> wires = new LinkedHashMap<>();
     private List<ExchangeLanes.Placed> lanes = List.of();
 
-    /// A wire between a client and a broker, for one partition; null for all others.
+    /// Identifies a wire between a client and a broker. `id` is null for a wire that stands for no
+    /// single partition.
     private record Key(String client, int node, boolean toBroker, @Nullable TopicPartition id) {}
 
     private record Stroke(double width, Paint paint, Shape.Dash dash) {}
@@ -145,7 +149,8 @@ public final class LinkLines implements Routes {
         }
     }
 
-    /// One wire for each partition that a client uses. A lane replaces those to its broker.
+    /// Draws one wire for each partition that a client uses. A lane replaces the producer's wires
+    /// to the lane's broker.
     private void useWires() {
         lanes = ExchangeLanes.place(drawing, scene, geometry, brokers, places);
         lanes.forEach(this::laneWire);
@@ -218,7 +223,8 @@ public final class LinkLines implements Routes {
         }
     }
 
-    /// The wires of a producer that has no part in the step would cross the lanes of the others.
+    /// Whether to hide a producer's wires: the producer has no part in the step, and its wires
+    /// would cross the lanes of the others.
     private boolean givesWay(String producer) {
         StepNeeds needs = scene.needs();
         ClientView view = scene.snapshot().client(producer);
@@ -297,7 +303,7 @@ public final class LinkLines implements Routes {
         return geometry.level() == ZoomLevel.RECORDS || RowMeasures.hasNames(scene, geometry);
     }
 
-    /// The room between the producers and the brokers.
+    /// The width of the gap between the producers and the brokers.
     double leftGap() {
         return geometry.brokers().x() - geometry.clients().right();
     }
@@ -306,7 +312,7 @@ public final class LinkLines implements Routes {
         return geometry.groups().x() - geometry.brokers().right();
     }
 
-    /// The middle of the rows that a client uses, so that a single wire is straight.
+    /// The mean y of the rows that a client uses, so that a single wire is straight.
     private double meanY(List<PartitionUse> uses, PartitionUse use) {
         return uses.stream()
                 .filter(each ->
@@ -401,8 +407,8 @@ public final class LinkLines implements Routes {
         }
     }
 
-    /// These wires come and go with the requests. They end at the middle of the client's card, so
-    /// that a new one does not move the others.
+    /// Draws the wires for a client's current requests to one broker. These wires come and go, so
+    /// all end at the middle of the client's card, and a new wire does not move the others.
     private void requestWires(
             String client,
             Link link,
@@ -433,10 +439,11 @@ public final class LinkLines implements Routes {
         }
     }
 
-    /// A wire from left to right. At the broker it ends at the partition's row, or at the header.
+    /// Creates a wire from left to right. At the broker it ends at the partition's row, or at the
+    /// header.
     ///
     /// @param box the client's card, with the wire's end at `y`
-    /// @param card the broker's
+    /// @param card the broker's card
     private Shape.Wire wire(Key key, Box box, double y, Box card, Stroke stroke) {
         TopicPartition id = key.id();
         double cardY = id == null ? brokers.headerY(key.node()) : brokers.wireY(key.node(), id);
@@ -451,7 +458,7 @@ public final class LinkLines implements Routes {
                                 card.right(), cardY, box.x(), y, width, paint, stroke.dash()));
     }
 
-    /// Leads a wire between two rows of cards when other cards are in its way.
+    /// Routes a wire between two rows of cards if other cards are in its way.
     private Shape.Wire pastOthers(Box card, Shape.Wire wire) {
         List<Box> others =
                 geometry.cards().stream()
@@ -477,7 +484,7 @@ public final class LinkLines implements Routes {
         return Paint.mix(Colour.hue(scene.hue(id)), share, Colour.STAGE);
     }
 
-    /// Grows with the logarithm of the request rate.
+    /// The width of a wire, which grows with the logarithm of the request rate.
     private static double width(int requestsPerSecond) {
         double decades = Math.log10(1 + requestsPerSecond / 10.0);
         double width = WIDTH * (1 + decades / 2);
@@ -494,13 +501,14 @@ public final class LinkLines implements Routes {
                         .filter(key -> key.client().equals(client) && !key.toBroker())
                         .flatMap(key -> Stream.ofNullable(key.id()))
                         .toList();
-        // After a failover it has the same partition on another broker.
+        // Compare partitions only: after a failover the consumer reads the same partition from
+        // another broker.
         boolean readsOthers = !read.isEmpty() && !read.contains(id);
         if (own == null
                 && !writes
                 && group != null
                 && (group.state().isRebalancing() || readsOthers)) {
-            // The consumer works on what it fetched before it gave the partition back.
+            // The consumer still processes records that it fetched before it gave up the partition.
             return null;
         }
         Shape.Wire wire = own == null ? between(client, node, writes) : own;
@@ -512,11 +520,11 @@ public final class LinkLines implements Routes {
         return CopyLines.pastOthers(scene, geometry, leader, follower);
     }
 
-    /// The path between a client and a broker, from left to right; null when one of them is not on
+    /// The wire between a client and a broker, from left to right; null if one of them is not on
     /// the stage.
     ///
     /// @param atLeft see [#isAtLeft]
-    /// @return the drawn wire, or the place where one would be
+    /// @return the drawn wire, or else a new wire that is not drawn
     Shape.@Nullable Wire between(String client, int node, boolean atLeft) {
         for (Map.Entry<Key, Shape.Wire> each : wires.entrySet()) {
             Key key = each.getKey();
@@ -527,8 +535,8 @@ public final class LinkLines implements Routes {
         return toHeader(client, node, atLeft);
     }
 
-    /// A dotted wire to the header of a broker's card, which is not drawn; null when one of its
-    /// ends is not on the stage.
+    /// Creates a dotted wire to the header of a broker's card, without drawing it; null if one of
+    /// its ends is not on the stage.
     Shape.@Nullable Wire toHeader(String client, int node, boolean atLeft) {
         Box card = brokers.card(node);
         Box left = atLeft ? places.left(client) : null;

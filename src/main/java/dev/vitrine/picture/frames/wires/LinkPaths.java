@@ -34,7 +34,7 @@ final class LinkPaths {
             return new Ends(frame.from(), frame.to(), client, lines.isAtLeft(client, api));
         }
 
-        /// The same for both directions.
+        /// A key for the two ends that is the same in both directions.
         private String pair() {
             return Math.min(from, to) + "-" + Math.max(from, to);
         }
@@ -69,7 +69,8 @@ final class LinkPaths {
         this.pairs = List.copyOf(found);
     }
 
-    /// Null when there is none, for example for a client without a name yet.
+    /// The path between the ends. Null if there is none, for example for a client without a name
+    /// yet.
     @Nullable LinkPath between(Ends ends) {
         boolean asks = ends.from() == Event.OUTSIDE;
         if (asks || ends.to() == Event.OUTSIDE) {

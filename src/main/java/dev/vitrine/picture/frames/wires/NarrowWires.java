@@ -57,7 +57,7 @@ public record NarrowWires(
         }
     }
 
-    /// Empty if one of its ends is not on the stage.
+    /// The corner points of a wire. Empty if one of its ends is not on the stage.
     private List<Point> way(String client, int node, boolean writes, TopicPartition id) {
         Box card = brokers.card(node);
         Box own = writes ? places.left(client) : places.reader(client);

@@ -30,8 +30,8 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Draws the line of each refused client, with the missing right or the failed login on it. It ends
-/// at a barrier before the broker.
+/// Draws the wire of each refused client, labelled with the missing permission or the failed login.
+/// The wire ends at a barrier before the broker.
 public record RefusedLines(
         DrawingBuilder drawing,
         StageScene scene,
@@ -39,16 +39,17 @@ public record RefusedLines(
         BrokerCards brokers,
         ClientPlaces places,
         TakenPlaces taken) {
-    /// The room between clients and brokers that the words need.
+    /// The width that the label needs between clients and brokers.
     public static final double GAP = 136;
 
     private static final double SPACING = 4;
     private static final double BAR = 26;
 
-    /// From the words to the broker, for the bend of the line and the barrier.
+    /// The distance from the label to the broker, for the wire's curve and the barrier.
     private static final double BEND = 24;
 
-    /// Whether a side needs that room. A lesson with ACLs keeps it, so that no card moves.
+    /// Whether a side needs the width `GAP`. A lesson with ACLs always reserves it, so that no card
+    /// moves.
     public static boolean needsRoom(StageScene scene, boolean atLeft) {
         Rights rights = scene.snapshot().rights();
         if (scene.options().isLesson()
@@ -123,10 +124,11 @@ public record RefusedLines(
                         .with(SignMeaning.of(Sign.REFUSED, Colour.DANGER_TEXT, subject)));
     }
 
-    /// At the row of the topic, clear of the lines that reach it. Otherwise at the nearest point of
-    /// the broker.
+    /// The y at which the wire ends: at the topic's row, clear of the other wires to that row, or
+    /// else at the nearest point of the broker's card.
     ///
-    /// @param topics those of the client. Beside another row, the line would seem to mean that one
+    /// @param topics the client's topics. Beside the row of another topic, the wire would seem to
+    ///   mean that topic
     private double endY(Denial denial, List<String> topics, double y) {
         Box card = brokers.card(denial.node());
         if (card == null) {

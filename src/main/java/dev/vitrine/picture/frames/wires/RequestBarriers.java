@@ -38,21 +38,22 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /// Draws a barrier where a fault or a quota stops a client's requests that carry no records, such
-/// as Fetch or JoinGroup. A Fetch is stopped on the lines of the records, and another request on a
-/// dotted line of its own.
+/// as Fetch or JoinGroup. The barrier of a Fetch stands on the wires of the records. Another
+/// request gets a dotted wire of its own.
 ///
-/// @param lines as they were drawn
+/// @param lines the wires, drawn already
 
 public record RequestBarriers(
         DrawingBuilder drawing, StageScene scene, LinkLines lines, TakenPlaces taken) {
     private static final double BAR = 22;
     private static final double SPACING = 2;
 
-    /// In a narrower gap the words reach over the edges of the cards.
+    /// The minimum width at which a label wraps. In a narrower gap the label overlaps the edges of
+    /// the cards.
     private static final double WORDS_MIN = 70;
 
-    /// How far from the client a barrier may be, as a share of the line; the best first. The lines
-    /// of a client lie close together at its card.
+    /// The candidate distances of a barrier from the client, as shares of the wire, the best first.
+    /// A client's wires lie close together at its card.
     private static final List<Double> FROM_CLIENT = List.of(0.35, 0.5, 0.65, 0.8);
 
     private record Ends(String client, int node) {}
@@ -60,8 +61,8 @@ public record RequestBarriers(
     private record Barrier(
             Ends ends, List<Shape.Wire> wires, boolean atLeft, String text, Sign sign) {}
 
-    /// Whether the words at the line of a consumer need room. The room stays for the chapter, or
-    /// while a quota does, so that no card moves with each pause.
+    /// Whether to reserve space for a label at a consumer's wire. The space stays for the whole
+    /// chapter, or as long as a quota exists, so that no card moves with each pause.
     public static boolean needsRoom(StageScene scene) {
         return !scene.options().showsInternals()
                 && (scene.snapshot().throttling().quotas().stream()
@@ -126,7 +127,7 @@ public record RequestBarriers(
         Map<Barrier, List<Box>> bars = new LinkedHashMap<>();
         barriers.forEach(each -> bars.put(each, bars(each)));
         bars.forEach((each, its) -> its.forEach(bar -> LineMarks.bar(drawing, bar, colour(each))));
-        // The words come last, so that they keep away from all bars and lines.
+        // Draw the labels last, so that they avoid all bars and wires.
         Set<String> written = new HashSet<>();
         bars.forEach((each, its) -> words(each, Box.union(its), written));
     }
@@ -150,7 +151,8 @@ public record RequestBarriers(
                 : Colour.WARNING_TEXT;
     }
 
-    /// Where they touch no other line, and have their words nearest.
+    /// The bounds of a barrier's bars, one on each wire. Prefers the position that touches no other
+    /// wire and is nearest to its label.
     private List<Box> bars(Barrier barrier) {
         List<Shape.Wire> others =
                 lines.drawn().stream().filter(each -> !barrier.wires.contains(each)).toList();
@@ -187,7 +189,7 @@ public record RequestBarriers(
                 drawing, barrier.text, Math.max(WORDS_MIN, gap(barrier) - 2 * SPACING));
     }
 
-    /// A free place for the words, below or above the bars.
+    /// Free bounds for the label, below or above the bars.
     private Optional<Box> beside(Barrier barrier, Box bars) {
         WrappedPill pill = pill(barrier);
         double gap = gap(barrier);
@@ -206,9 +208,11 @@ public record RequestBarriers(
                 .findFirst();
     }
 
-    /// @param all the box around its bars
-    /// @param written what stands at each side of each broker already. The bars of a group need it
-    ///   only once
+    /// Draws a barrier's label, and adds its sign.
+    ///
+    /// @param all the box around the barrier's bars
+    /// @param written the labels drawn so far, by broker and side. The members of a group need the
+    ///   same label only once
     private void words(Barrier barrier, Box all, Set<String> written) {
         Ends ends = barrier.ends;
         boolean atLeft = barrier.atLeft;
@@ -223,7 +227,8 @@ public record RequestBarriers(
         if (words != null && !isRepeat) {
             pill.draw(drawing, words, colour, true);
         }
-        // Between other lines, the words stand on their own line, at the side of the broker.
+        // If no position beside the bars is free, put the label on the wire, on the broker's side
+        // of the bar.
         Box onLine =
                 pill.at(
                         atLeft ? all.right() : all.x() - pill.width(),

@@ -8,9 +8,10 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/// The ways of records and requests. Each is null if one of its ends is not on the stage.
+/// The routes along which records and requests are animated. A route is null if one of its ends is
+/// not on the stage.
 public interface Routes {
-    /// Nothing travels.
+    /// Has no routes, so nothing is animated.
     Routes NONE =
             new Routes() {
                 @Override
@@ -33,12 +34,12 @@ public interface Routes {
     /// From a producer to a broker, or from a broker to a consumer.
     @Nullable Route ofRecords(String client, int node, boolean writes, TopicPartition id);
 
-    /// From a broker to a producer; also null where an answer travels beside its request's way.
+    /// From a broker to a producer; also null if the answer travels beside its request's route.
     default @Nullable Route ofAnswers(String client, int node, TopicPartition id) {
         return null;
     }
 
-    /// From a leader to a follower; also null where each cell moves straight to its place.
+    /// From a leader to a follower; also null if each cell moves straight to its position.
     @Nullable Route ofCopies(int leader, int follower, TopicPartition id);
 
     boolean hasNamedCells(TopicPartition id);
@@ -53,7 +54,7 @@ public interface Routes {
         return false;
     }
 
-    /// What is drawn below a copy while it travels, from its first place to its last one.
+    /// The shapes to draw below a replicated record for as long as it travels.
     default List<Shape> wireOfCopies(int leader, int follower, TopicPartition id) {
         return List.of();
     }

@@ -1,3 +1,3 @@
-/// The lines between clients and brokers ([LinkLines], [ExchangeLanes]), and what moves on their
-/// [Routes]: the records of `motion`, and in free play [HeldFrames].
+/// The wires between clients and brokers ([LinkLines], [ExchangeLanes]), and their [Routes]. The
+/// records of `motion` move along these routes, and in free play the [HeldFrames].
 package dev.vitrine.picture.frames.wires;

@@ -41,7 +41,7 @@ record ControllerMarks(
     /// How long a heartbeat is on its way in the picture, in the cluster's time.
     private static final long HEARTBEAT_MS = 500;
 
-    /// More new leaders get no message each.
+    /// The maximum number of new leaders for which a message is drawn.
     private static final int MESSAGES_MAX = 6;
 
     private static final double BESIDE_LANE = 24;
@@ -129,7 +129,8 @@ record ControllerMarks(
         return List.of(stations.edge(from), stations.of(from), stations.of(to));
     }
 
-    /// The ring stands in the silent broker, where no heartbeat of another one passes.
+    /// Draws the ring of the missing heartbeat inside the silent broker, where no other broker's
+    /// heartbeat passes.
     private void silence(int broker, boolean hasRunOut) {
         Timeouts limits = input.snapshot().diagnostics().obstacles().timeouts();
         long sinceMs = Math.max(shown.episode().beganAtMs(), limits.controllerSinceMs());
@@ -187,9 +188,10 @@ record ControllerMarks(
                 : say("broker %s leads %s more partitions", leader, moves.size());
     }
 
-    /// It leaves the lane at its receiver, and stays there.
+    /// Draws a message between two nodes. The message leaves the lane at its receiver, and stays
+    /// there.
     private void message(String id, int from, int to, String text) {
-        // It travels beside the lane, so that it does not cover the controller.
+        // The message travels beside the lane, so that it does not cover the controller.
         List<Point> way =
                 Stream.of(stations.of(from), stations.of(to))
                         .map(at -> new Point(at.x(), at.y() - BESIDE_LANE))

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 
 /// Draws the coordinator of a group that rebalances, and the messages between it and the members.
 ///
-/// @param elements those of the stage at rest
+/// @param elements the elements of the stage, without animation
 /// @param sent how far the phase's message has travelled, 0 to 1
 record CoordinatorMessages(
         MarkShapes shapes,
@@ -86,7 +86,8 @@ record CoordinatorMessages(
         shapes.pill("coordinator", coordinator, say("coordinator"), colour, true);
     }
 
-    /// In the classic protocol, the coordinator only passes on what a member has computed.
+    /// The label of the assignment message. It names a member in the classic protocol, where the
+    /// coordinator only forwards the assignment that this member has computed.
     private String assignment(Phase phase) {
         return !phase.moves().isEmpty()
                         && phase.actors().getFirst() instanceof Subject.OfClient(String member)
@@ -116,7 +117,7 @@ record CoordinatorMessages(
                 .toList();
     }
 
-    /// From the coordinator to the group, with two corners.
+    /// The route from the coordinator to the group, with two corners.
     private List<Point> way(Box coordinator, Box group) {
         if (stations.isBelow() && group.y() < stations.lane()) {
             double y =
@@ -137,10 +138,11 @@ record CoordinatorMessages(
                 new Point(group.x(), group.y() + TITLE));
     }
 
-    /// It rests before the last corner, so that the arrowhead is seen.
+    /// Draws an arrow and a travelling message. The message stops before the last corner, so that
+    /// the arrowhead stays visible.
     private void message(List<Point> way, String text, Colour colour) {
         shapes.arrow(way, colour);
-        // Beside cards, it stays at the left of the group.
+        // In the card layout, keep the message left of the group.
         double right =
                 stations.isBelow()
                         ? shapes.stage().right()

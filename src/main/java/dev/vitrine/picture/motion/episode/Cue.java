@@ -15,8 +15,8 @@ import java.util.stream.IntStream;
 /// A phase that is to be played.
 record Cue(Episode episode, int index) {
 
-    /// The next phase of the played episode comes before another episode that begins up to this
-    /// much earlier.
+    /// The next phase of the current episode takes precedence over another episode that begins up
+    /// to this much earlier.
     private static final long SAME_TIME_MS = 3_000;
 
     /// If an episode has waited for longer than this, only the newest one is played.

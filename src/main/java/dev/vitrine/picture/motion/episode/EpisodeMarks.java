@@ -8,7 +8,8 @@ import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.DrawingInput;
 
-/// Draws who acts in a phase, and its messages. They lie above the stage, and move in each frame.
+/// Draws the controller or coordinator that acts in a phase, and its messages. These marks lie
+/// above the stage, and move in each frame.
 public final class EpisodeMarks {
 
     /// With reduced motion, a message stands halfway until it has arrived.
@@ -16,9 +17,9 @@ public final class EpisodeMarks {
 
     private EpisodeMarks() {}
 
-    /// A watched cluster shows no messages, because Vitrine has not seen them.
+    /// Draws nothing for a watched cluster, because Vitrine has not seen its messages.
     ///
-    /// @param stage the cards at rest
+    /// @param stage the drawing of the cards, without animation
 
     public static void draw(
             DrawingBuilder drawing,

@@ -25,19 +25,19 @@ import java.util.Set;
 /// One thread calls [#frame] for each frame, and [#take] for each new snapshot.
 public final class EpisodePlayer {
 
-    /// The picture catches up at once when it is later than this.
+    /// The picture jumps to the newest state when it lags by more than this.
     private static final long LATE_MS_MAX = 60_000;
 
-    /// The least time for which a sentence stays.
+    /// The minimum time for which a sentence is shown.
     public static final long SENTENCE_MS_MIN = 2_000;
 
     /// The events of a phase are shown together if they happened within this time.
     private static final long TOGETHER_MS = 600;
 
-    /// The picture skips a longer time between two episodes.
+    /// Between two episodes, the picture jumps over a longer gap instead of fast-forwarding.
     private static final long CATCH_UP_MS_MAX = 3_000;
 
-    /// The same while the cluster's time stands still.
+    /// Replaces `CATCH_UP_MS_MAX` while the cluster's time stands still.
     private static final long STANDING_CATCH_UP_MS_MAX = 20_000;
 
     /// Nobody notices a jump of this length.
@@ -46,18 +46,18 @@ public final class EpisodePlayer {
     private static final double FAST = 3;
     private static final double SLOW = 0.25;
 
-    /// An episode that begins within this time after an action answers that action.
+    /// An episode that begins within this time after a user's action counts as its result.
     private static final long ANSWER_MS = 2_000;
 
     /// Which episodes are played in slow motion.
     public enum SlowMotion {
-        /// The first one of each kind.
+        /// The first episode of each kind.
         FIRST,
         ALWAYS,
         NEVER
     }
 
-    /// What the window lets the player do.
+    /// The window's callbacks, which decide whether and when an episode is played.
     public interface Screen {
 
         /// Plays no episode.
@@ -66,7 +66,8 @@ public final class EpisodePlayer {
         /// Whether the phases of an episode are shown at all.
         boolean plays(Episode episode);
 
-        /// False while records or a sentence need more time, before an episode begins.
+        /// Whether an episode may begin. False while travelling records or a sentence need more
+        /// time.
         default boolean isReady() {
             return true;
         }
@@ -94,7 +95,8 @@ public final class EpisodePlayer {
     /// The episode that the user has skipped; -1 for none.
     private long skippedId = -1;
 
-    /// Phases that begin within this number of events are not played any more.
+    /// The number of events that the picture has passed. Phases that begin within them are not
+    /// played any more.
     private long passed;
 
     /// How long the next episode has waited for the screen.
@@ -133,20 +135,22 @@ public final class EpisodePlayer {
         catchUp();
     }
 
-    /// Another run begins, whose episodes have the same ids.
+    /// Resets the player for a new run, whose episodes reuse the ids.
     public void reset() {
         jumpTo(Snapshot.EMPTY, 0);
         lastId = -1;
         skippedId = -1;
     }
 
-    /// The episode that was played last is no news any more.
+    /// Forgets the episode that was played last, unless it is still playing.
     public void forgetLast() {
         if (cue == null) {
             lastId = -1;
         }
     }
 
+    /// Advances the playback by one frame.
+    ///
     /// @param atMs the pulse's time
     /// @param isHeld whether the picture stands still
     public void frame(long atMs, boolean isHeld) {
@@ -168,7 +172,8 @@ public final class EpisodePlayer {
         catchUp();
     }
 
-    /// The user acts on the cluster, and must see its present state.
+    /// Jumps to the newest state, because the user acts on the cluster and must see its present
+    /// state.
     public void act() {
         actedAtMs = frameMs;
         catchUp();
@@ -189,7 +194,7 @@ public final class EpisodePlayer {
         passed = picture.shown().events();
     }
 
-    /// Holds the phase on the screen. It does nothing between two episodes.
+    /// Pauses or resumes the phase on the screen. Does nothing between two episodes.
     public void setPaused(boolean pauses) {
         isPaused = pauses && cue != null;
     }
@@ -241,7 +246,7 @@ public final class EpisodePlayer {
                 && screen.plays(episode);
     }
 
-    /// Goes on to the next episode, or else to the newest state.
+    /// Advances towards the next episode, or else towards the newest state.
     private void approach(long passedMs) {
         Snapshot newest = picture.newest().snapshot();
         Cue next = Cue.next(null, picture.newest(), passed, this::isPlayed).orElse(null);
@@ -297,7 +302,8 @@ public final class EpisodePlayer {
         play(first, 0);
     }
 
-    /// The first member of a group takes nothing from another one, and a follower has no successor.
+    /// False for a group's first member, which takes no partition from another, and for the failure
+    /// of a mere follower, which needs no new leader.
     private boolean isWorthSlowMotion(Episode episode) {
         return switch (episode.kind()) {
             case FAILOVER -> !episode.phases().getFirst().moves().isEmpty();
@@ -307,6 +313,8 @@ public final class EpisodePlayer {
         };
     }
 
+    /// Makes a phase the current one, and sets its times and its sentence.
+    ///
     /// @param goesBack whether the picture must first show the moment before the phase
     private void enter(Cue next, boolean goesBack) {
         Snapshot newest = picture.newest().snapshot();
@@ -370,7 +378,7 @@ public final class EpisodePlayer {
         }
     }
 
-    /// Whether the next phase of an episode is to be expected soon. It is not while the time stands
+    /// Whether the episode's next phase is expected soon. False while the cluster's time stands
     /// still.
     private boolean waits(Episode episode, double ms) {
         boolean stands = !picture.isLate() && picture.newest().snapshot().traffic().paused();
@@ -414,8 +422,8 @@ public final class EpisodePlayer {
                 .map(it -> new ShownPhase(it.episode(), it.index(), sent, isSlow));
     }
 
-    /// The sentence of the phase; in a quick episode, that of all its phases. Empty if the usual
-    /// sentence stays.
+    /// The sentence of the phase; in a quick episode, one sentence for all its phases. Empty if the
+    /// usual sentence stays.
     public Optional<PhaseText> text() {
         return Optional.ofNullable(cue == null ? null : text);
     }

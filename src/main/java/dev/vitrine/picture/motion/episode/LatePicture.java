@@ -17,7 +17,7 @@ public final class LatePicture {
     /// Reads a moment of the recording.
     public interface Reader {
 
-        /// The moment at a time, but with a number of events between two limits.
+        /// Reads the moment at the time `ms`, with its number of events clamped to the two limits.
         CompletableFuture<RecordedMoment> read(long ms, long eventsMin, long eventsMax);
     }
 
@@ -37,7 +37,8 @@ public final class LatePicture {
     private Moment shown = newest;
     private boolean isLate;
 
-    /// The time that the picture is to show. A read takes a while, so [#shown] follows it.
+    /// The time that the picture is to show. A read takes a while, so [#shown] lags behind this
+    /// time.
     private double atMs;
 
     private @Nullable Request requested;
@@ -79,13 +80,12 @@ public final class LatePicture {
         return newest.nowMs - atMs;
     }
 
-    /// Whether the picture lacks events that it is to show.
+    /// Whether a read is under way, and the shown moment is outside that read's range of events.
     boolean lacksEvents() {
         return running != null
                 && (shown.events() < running.eventsMin || shown.events() > running.eventsMax);
     }
 
-    /// Whether the last read has failed.
     boolean hasFailed() {
         return hasFailed;
     }
@@ -99,7 +99,7 @@ public final class LatePicture {
         hasFailed = false;
     }
 
-    /// Shows the moment at a time, but with a number of events between two limits.
+    /// Requests the moment at the time `ms`, with its number of events clamped to the two limits.
     void show(double ms, long eventsMin, long eventsMax) {
         if (ms >= newest.nowMs && eventsMax >= newest.events()) {
             showNewest();

@@ -15,9 +15,9 @@ import dev.vitrine.picture.shapes.TextStyle;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// The shapes of which the marks of an episode consist.
+/// Draws the basic shapes for the marks of an episode: pills, lines, arrows and heartbeats.
 ///
-/// @param stage no mark leaves it
+/// @param stage the bounds within which pills are kept
 record MarkShapes(DrawingBuilder drawing, Box stage) {
 
     private static final double PILL_HEIGHT = 22;
@@ -29,7 +29,7 @@ record MarkShapes(DrawingBuilder drawing, Box stage) {
     private static final int RING_PIECES = 24;
     private static final Paint CARD = Paint.of(Colour.CARD);
 
-    /// A filled pill for somebody who acts, or a framed one for a message.
+    /// Draws a filled pill for a controller or coordinator, or an outlined pill for a message.
     Box pill(String id, Point at, String text, Colour colour, boolean isFilled) {
         Box box = pillAt(at, text);
         Paint fill = Paint.of(isFilled ? colour : Colour.CARD);
@@ -106,9 +106,9 @@ record MarkShapes(DrawingBuilder drawing, Box stage) {
         element("heartbeat-" + id, say("heartbeat"), box);
     }
 
-    /// A ring around the heartbeat that is missing. It runs down with the time that is left.
+    /// Draws a ring around a missing heartbeat. The ring's arc shrinks with the remaining time.
     ///
-    /// @param text stands at its left
+    /// @param text the label at the left of the ring
     void missingHeartbeat(Point at, String text, Timeout timeout, long nowMs) {
         caption(new Point(at.x() - RING - pillAt(at, text).width() / 2, at.y()), text);
         long leftMs = timeout.leftMs(nowMs);
@@ -151,7 +151,7 @@ record MarkShapes(DrawingBuilder drawing, Box stage) {
                 CARD);
     }
 
-    /// A frame around a card whose thing takes the step.
+    /// Draws a frame around the card of a client that acts in the phase.
     void frame(Box card, Colour colour) {
         drawing.add(
                 new Shape.Plate(

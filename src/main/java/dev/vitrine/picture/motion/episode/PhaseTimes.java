@@ -7,8 +7,8 @@ import dev.vitrine.model.projection.snapshot.Episode.Step;
 
 /// How long a phase stays on the screen.
 ///
-/// @param leadMs its message travels for this time, before the stage shows the result
-/// @param stayMs the least time of the whole phase
+/// @param leadMs the time for which the phase's message travels, before the stage shows the result
+/// @param stayMs the minimum time of the whole phase
 record PhaseTimes(long leadMs, long stayMs) {
 
     private static final long QUICK_LEAD_MS = 450;

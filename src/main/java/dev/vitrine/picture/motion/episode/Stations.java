@@ -12,14 +12,14 @@ import java.util.stream.IntStream;
 /// The lane on which the nodes' messages travel: below the columns of the grid, or at the right of
 /// the cards.
 ///
-/// @param cards the card or column of each broker
-/// @param lane its y below columns, and its x beside cards
+/// @param cards the bounds of each broker's card or column, by node id
+/// @param lane the lane's y below columns, or its x beside cards
 public record Stations(Map<Integer, Box> cards, boolean isBelow, double lane) {
 
     /// For a stage without brokers.
     public static final Stations NONE = new Stations(Map.of(), true, 0);
 
-    /// The least distance from a column to the lane, and the distance from a card.
+    /// The minimum distance from a column to the lane. `BESIDE` is the distance from a card.
     private static final double BELOW = 7;
 
     private static final double BESIDE = 46;
@@ -29,13 +29,14 @@ public record Stations(Map<Integer, Box> cards, boolean isBelow, double lane) {
 
     private static final double INSIDE_CARD = 96;
 
-    /// From the lower edge of a card to its station, below its buttons.
+    /// From the lower edge of a card up to the broker's point on the lane, which is below the
+    /// card's buttons.
     private static final double FOOT = 20;
 
     /// From the brokers to a controller that is no broker.
     private static final double APART = 70;
 
-    /// @param bottom of the grid, with the network of the brokers
+    /// @param bottom the lower edge of the grid, including the network of the brokers
     public static Stations below(List<NodeView> brokers, List<Box> columns, double bottom) {
         return new Stations(
                 byId(brokers, columns),
@@ -53,7 +54,7 @@ public record Stations(Map<Integer, Box> cards, boolean isBelow, double lane) {
                 .collect(Collectors.toMap(i -> brokers.get(i).id(), boxes::get));
     }
 
-    /// The place of a node on the lane. A controller that is no broker has the lane's end.
+    /// The position of a node on the lane. A controller that is no broker is at the lane's end.
     Point of(int node) {
         Box card = cards.get(node);
         if (card == null) {
@@ -63,7 +64,7 @@ public record Stations(Map<Integer, Box> cards, boolean isBelow, double lane) {
         return isBelow ? new Point(card.centreX(), lane) : new Point(lane, card.bottom() - FOOT);
     }
 
-    /// Where the way from the lane reaches a broker.
+    /// The point at which the line from the lane reaches a broker.
     Point edge(int node) {
         Box card = cards.get(node);
         return card == null
@@ -73,7 +74,7 @@ public record Stations(Map<Integer, Box> cards, boolean isBelow, double lane) {
                         : new Point(card.right(), card.bottom() - FOOT);
     }
 
-    /// Where a message rests that has reached a broker.
+    /// The point at which a message stops when it has reached a broker.
     Point inside(int node) {
         Point edge = edge(node);
         return isBelow || !cards.containsKey(node)

@@ -40,12 +40,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// Draws the records on their way, as cells with their names: along a client's wire, or from the
-/// leader's row to a follower's. An answer travels as a word. Where the logs have no named cells,
+/// Draws the records in transit, as cells with their names: along a client's wire, or from the
+/// leader's row to a follower's. An answer travels as a label. Where the logs have no named cells,
 /// both are dots.
 ///
 /// @param replicas a shape for each replica
-/// @param taken a dot passes behind its texts
+/// @param taken the occupied areas; a dot is hidden while it overlaps a text there
 public record RecordDots(
         Routes routes,
         StageScene scene,
@@ -56,16 +56,17 @@ public record RecordDots(
     private static final double HALO = 6;
     private static final double SPACING = 2;
 
-    /// An answer has no record.
+    /// The radius of the dot for an answer or a commit, which carries no record.
     private static final double ANSWER = 4;
 
     /// The widest strip of cells on a wire.
     private static final double STRIP_MAX = 80;
 
-    /// The newest records of a log that are read together with those on their way.
+    /// The number of a log's newest records that are requested for a transfer.
     private static final int READ_MAX = 20;
 
-    /// Requests the records on their way to a leader. The stage does not show them in its log yet.
+    /// Requests the contents of the records in transit to a leader, which the stage does not show
+    /// in its log yet.
     ///
     /// @param now the snapshot without the delays of `RecordFlow`
     public static void want(RecordContents contents, Snapshot now, List<Transfer> transfers) {
@@ -80,10 +81,11 @@ public record RecordDots(
         }
     }
 
-    /// Where two meet, the older one passes in front. An answer passes behind records, and all pass
-    /// behind resting records that have names.
+    /// Draws the transfers at their current positions. Where two overlap, only the older one is
+    /// drawn, and records take precedence over answers. A transfer is hidden while it overlaps a
+    /// named cell of a log.
     ///
-    /// @param elements those of the cards
+    /// @param elements the elements of the cards
     public void draw(
             DrawingBuilder drawing,
             List<Transfer> transfers,
@@ -103,7 +105,8 @@ public record RecordDots(
                         .sorted(Comparator.comparing(each -> each.kind().isAnswer()))
                         .toList()) {
             double share = transfer.share(input.frameMs());
-            // At rest, the usual answer says nothing new.
+            // While the stage shows no details, omit the dot of a normal answer, which says nothing
+            // new.
             boolean isQuiet =
                     transfer.kind() == Kind.ANSWER
                             && !routes.hasNamedCells(transfer.id())
@@ -142,7 +145,8 @@ public record RecordDots(
                                         && each.bounds().contains(box.centreX(), box.centreY()));
     }
 
-    /// The offsets of a leader's cell that a way copies; null for any other element.
+    /// The offsets of the element, if it is a leader's cell that the transfer copies; otherwise
+    /// null.
     private static Snapshot.@Nullable Range original(Transfer transfer, DrawnElement element) {
         Subject leader =
                 new Subject.OfReplica(
@@ -184,7 +188,7 @@ public record RecordDots(
         return named == null ? dot(drawing, transfer, at) : named;
     }
 
-    /// Without a route of its own it travels above the wire.
+    /// An answer as a pill. Without a route of its own, it travels above the wire.
     private Traveller answer(DrawingBuilder drawing, Transfer transfer, Point at) {
         String text = answerOf(transfer);
         double width = drawing.pillWidth(text);
@@ -207,7 +211,9 @@ public record RecordDots(
                                 true));
     }
 
-    /// @return null if the stage has no room for it
+    /// The transfer's records as a strip of cells.
+    ///
+    /// @return null if the strip does not fit on the stage
     private @Nullable Traveller strip(
             DrawingBuilder drawing,
             Transfer transfer,
@@ -217,7 +223,7 @@ public record RecordDots(
         RecordStrip strip = RecordStrip.of(drawing, names(transfer), count(transfer), STRIP_MAX);
         double left = centre(transfer, at, strip.width()) - strip.width() / 2;
         if (transfer.kind() == Kind.COPY && !routes.hasCopyLanes()) {
-            // It passes beside the cards.
+            // The strip passes to the right of the brokers' cards.
             for (DrawnElement each : elements) {
                 if (each.role() == DrawnElement.Role.BROKER) {
                     left = Math.max(left, each.bounds().right() + SPACING);
@@ -241,7 +247,8 @@ public record RecordDots(
                 });
     }
 
-    /// Keeps what travels between the ends of its way, so that it covers no card and no cell.
+    /// The centre x of a travelling shape, clamped between the ends of its route, so that it covers
+    /// no card and no cell.
     private double centre(Transfer transfer, Point at, double width) {
         Point from = at(transfer, 0);
         Point to = at(transfer, 1);
@@ -265,7 +272,7 @@ public record RecordDots(
         return transfer.kind() == Kind.REFUSAL ? ErrorLook.REFUSED : ErrorLook.UNCONFIRMED;
     }
 
-    /// Whether batches are the subject, and these records are exactly one.
+    /// Whether the lesson is about batches, and the transfer's records are exactly one batch.
     private boolean isOneBatch(Transfer transfer) {
         ReplicaView log = log(transfer);
         RecordRow row = log == null ? null : contents.row(log, transfer.from());
@@ -284,7 +291,7 @@ public record RecordDots(
         return partition == null ? null : partition.log(transfer.node());
     }
 
-    /// Of the first records, as many as are known.
+    /// The names of the transfer's first records, as many as are known.
     private List<String> names(Transfer transfer) {
         ReplicaView log = log(transfer);
         List<String> names = new ArrayList<>();
@@ -299,9 +306,10 @@ public record RecordDots(
         return names;
     }
 
-    /// Each cell moves from its place in the leader's row to the same place in the follower's.
+    /// Moves each cell from its position in the leader's row to the same position in the
+    /// follower's.
     ///
-    /// @return null if the leader's row shows none of them
+    /// @return null if the leader's row shows none of the records
     private @Nullable Traveller copies(
             DrawingBuilder drawing,
             Palette palette,
@@ -344,7 +352,8 @@ public record RecordDots(
         if (lane != null) {
             return lane.at(share);
         } else if (transfer.kind().isError() || transfer.kind().isOfGroup()) {
-            // The cards have a lane with the error and its reason, and no wire to a coordinator.
+            // The card layout shows an error and its reason in a lane, and has no wire to a
+            // coordinator.
 
             return null;
         } else if (transfer.kind() == Kind.COPY) {
@@ -361,7 +370,7 @@ public record RecordDots(
         return route == null ? null : route.at(transfer.kind().isAnswer() ? 1 - share : share);
     }
 
-    /// The route of a copy or an answer, if it has one of its own.
+    /// The route of a copy, an answer or a commit; null if it has none of its own.
     private @Nullable Route lane(Transfer transfer) {
         return switch (transfer.kind()) {
             case COPY -> routes.ofCopies(transfer.source(), transfer.node(), transfer.id());
@@ -405,7 +414,7 @@ public record RecordDots(
 
     private static void describe(DrawingBuilder drawing, Transfer transfer, Box box) {
         boolean isAnswer = transfer.kind().isAnswer();
-        // The same records can be on their way to several consumers.
+        // The same records can be in transit to several consumers.
         String reader =
                 transfer.kind() == Kind.READ || transfer.kind().isOfGroup()
                         ? ">" + transfer.client()

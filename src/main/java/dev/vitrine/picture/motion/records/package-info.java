@@ -1,2 +1,2 @@
-/// Draws the records that are on their way.
+/// Draws the records that are in transit.
 package dev.vitrine.picture.motion.records;

@@ -6,7 +6,7 @@ import java.util.function.Predicate;
 
 /// A value that the picture shows later than the cluster has it. Times are the pulse's.
 class Delayed<T> {
-    /// Changes that are still to come. Beyond this, the last one replaces the one before.
+    /// The maximum number of pending changes. A further change replaces the last one.
     private static final int CHANGES_MAX = 500;
 
     private record Change<T>(T value, long atMs) {}
@@ -29,7 +29,7 @@ class Delayed<T> {
         return lastAtMs;
     }
 
-    /// Changes the value at a time, and not before its earlier changes.
+    /// Schedules a change for a time, but not before the earlier changes.
     ///
     /// @param atMs [Long#MIN_VALUE] for at once
     final void change(T next, long atMs) {
@@ -44,14 +44,14 @@ class Delayed<T> {
         }
     }
 
-    /// Takes a value at once, and forgets those that were to come.
+    /// Sets the value at once, and discards the pending changes.
     final void replace(T next, long atMs) {
         toCome.clear();
         value = next;
         lastAtMs = atMs;
     }
 
-    /// When the first such value will be shown.
+    /// The time of the first pending change whose value matches, or else `otherwise`.
     final long when(Predicate<T> wanted, long otherwise) {
         for (Change<T> change : toCome) {
             if (wanted.test(change.value())) {

@@ -6,9 +6,9 @@ final class DelayedNumber extends Delayed<Long> {
         super(0L);
     }
 
-    /// A lower number takes effect at once.
+    /// Schedules the next number. A lower number takes effect at once.
     ///
-    /// @return when it is shown
+    /// @return the time at which the number is shown
     long set(long next, long atMs) {
         if (next < last()) {
             replace(next, atMs);
@@ -18,7 +18,7 @@ final class DelayedNumber extends Delayed<Long> {
         return lastAtMs();
     }
 
-    /// When the number will have reached a value.
+    /// The time of the first pending change that reaches `wanted`, or else `otherwise`.
     long whenReached(long wanted, long otherwise) {
         return when(value -> value >= wanted, otherwise);
     }

@@ -3,9 +3,10 @@ package dev.vitrine.picture.motion.timing;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.picture.shapes.DrawingInput;
 
-/// Decides whether records travel in free play. Only the picture waits for them, never the cluster.
+/// Decides whether records are animated in free play. Only the picture waits for them, never the
+/// cluster.
 public final class FreePlayPace {
-    /// With more, nobody could follow a record, and the picture shows each at once.
+    /// At a higher rate nobody could follow a record, so the picture shows each at once.
     public static final int RECORDS_PER_SECOND_MAX = 20;
 
     static final int PARTITIONS_MAX = 100;
@@ -19,7 +20,8 @@ public final class FreePlayPace {
         return snapshot.counters().recordsPerSecond() > RECORDS_PER_SECOND_MAX;
     }
 
-    /// Call it for each frame.
+    /// Whether records are animated in this frame. Call it for each frame, because it detects jumps
+    /// in time.
     public boolean lets(DrawingInput input) {
         Snapshot now = input.snapshot();
         boolean goesOn = lastMs <= now.atMs() && now.atMs() <= lastMs + STEP_MS_MAX;

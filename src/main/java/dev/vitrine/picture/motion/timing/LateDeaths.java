@@ -7,10 +7,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// The picture shows records late. So it shows a broker as running until the records that were on
-/// their way to it or from it have arrived.
+/// Delays the death of a broker in the picture, which shows records late. The broker appears to run
+/// until the records in transit to or from it have arrived.
 final class LateDeaths {
-    /// The brokers that the picture shows as running, each as it was last seen so.
+    /// The brokers that the picture shows as running, each with its last state from when it was up.
     private final Map<Integer, NodeView> running = new HashMap<>();
 
     void clear() {

@@ -19,6 +19,8 @@ final class LatePiles {
         kept.clear();
     }
 
+    /// Keeps the acknowledged records of a producer in their piles until `arrivesMs`.
+    ///
     /// @param before the state before the answers
     /// @param records how many were acknowledged since then
     /// @param arrivesMs the pulse's time

@@ -8,7 +8,8 @@ import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// Lets the [RecordTotals] grow when the counts of the clients do. Times are the pulse's.
+/// Delays the [RecordTotals], so that they grow together with the clients' counts in the picture.
+/// Times are the pulse's.
 final class LateTotals {
     private final Map<RecordTotals.Key, DelayedNumber> tracks = new LinkedHashMap<>();
 
@@ -16,15 +17,15 @@ final class LateTotals {
         tracks.clear();
     }
 
-    /// The answers to a producer arrive.
+    /// Raises a producer's totals at the time when its answers arrive.
     void answered(RecordTotals now, ClientView producer, long atMs) {
         raise(now, new RecordTotals.Key(Kind.ACKNOWLEDGED, producer.name(), ""), 0, atMs);
         raise(now, new RecordTotals.Key(Kind.STORED_LATE, producer.name(), ""), 0, atMs);
     }
 
-    /// Records arrive at a consumer.
+    /// Raises a consumer's totals at the time when records arrive there.
     ///
-    /// @param later how many more are on their way to it
+    /// @param later how many more records are still in transit to the consumer
     void read(RecordTotals now, ClientView consumer, long later, long atMs) {
         String group = consumer.group().isEmpty() ? consumer.name() : consumer.group();
         raise(now, new RecordTotals.Key(Kind.READ_TWICE, group, ""), later, atMs);
@@ -39,7 +40,7 @@ final class LateTotals {
         }
     }
 
-    /// Takes the totals for which nothing travels. Call it last.
+    /// Updates the totals that depend on no transfer. Call it last.
     void takeRest(RecordTotals now, long atMs) {
         now.all()
                 .forEach((key, total) ->

@@ -33,9 +33,10 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/// Shows each effect after its cause. In the cluster a record is sent, stored, copied and
-/// acknowledged within a few milliseconds; nobody can see the order. So the picture gives each way
-/// of a record some time on the screen, and shows the result when the record has arrived:
+/// Delays a snapshot's changes, so that the picture shows each effect after its cause. In the
+/// cluster a record is sent, stored, copied and acknowledged within a few milliseconds; nobody can
+/// see the order. So the picture gives each transfer of a record some time on the screen, and shows
+/// the result when the record has arrived:
 ///
 /// ```text
 /// producer ──► leader: a cell ──► followers: cells, high watermark ──► consumer, and answer
@@ -45,19 +46,19 @@ import java.util.function.Predicate;
 /// the snapshot says who wrote a record, and the ledger says what a consumer read. Where they do
 /// not know it, nothing travels.
 public final class RecordFlow {
-    /// How long a record is on its way on the screen.
+    /// The duration of a transfer on the screen.
     public static final long TRAVEL_MS = 450;
 
-    /// The same for a record that is followed.
+    /// The duration of a transfer for the record that is followed slowly.
     public static final long SLOW_TRAVEL_MS = 1_300;
 
     /// Records that leave within this time share a dot.
     private static final long TOGETHER_MS = 150;
 
-    /// Ways at the same time. Beyond this, results are shown at once.
+    /// The maximum number of transfers at the same time. Beyond this, results are shown at once.
     private static final int WAYS_MAX = 200;
 
-    /// Where records go.
+    /// The kinds of transfers.
     public enum Kind {
         /// From a producer to the leader.
         SEND,
@@ -88,9 +89,9 @@ public final class RecordFlow {
         }
     }
 
-    /// Records on their way.
+    /// Records, an answer or a commit in transit.
     ///
-    /// @param from the first offset; -1 for an answer
+    /// @param from the first offset; -1 for an answer or a commit
     /// @param to exclusive
     /// @param client empty for a copy
     /// @param node the broker to which the records go, or from which they come
@@ -105,7 +106,7 @@ public final class RecordFlow {
             int source,
             long departsMs,
             long arrivesMs) {
-        /// The share of the way that is done, 0 to 1.
+        /// The progress of the transfer, 0 to 1.
         public double share(long frameMs) {
             return Math.clamp((double) (frameMs - departsMs) / (arrivesMs - departsMs), 0, 1);
         }
@@ -118,7 +119,7 @@ public final class RecordFlow {
                     && source == other.source;
         }
 
-        /// Whether the records of another way come right after these.
+        /// Whether the other transfer's offsets come right after these.
         private boolean isContinuedBy(Transfer other) {
             return to == other.from;
         }
@@ -133,7 +134,7 @@ public final class RecordFlow {
         }
     }
 
-    /// What the consumers have read, at the moment of a snapshot or later.
+    /// Looks up the records that consumers have read, as of a snapshot or later.
     public interface Reads {
         /// As `RecordContents.readsSince`.
         List<ReadRun> since(String consumer, long count);
@@ -165,7 +166,8 @@ public final class RecordFlow {
     private double slowMotion = 1;
     private boolean showsGroupRequests;
 
-    /// Whether the next new record is followed slowly, and the record that is.
+    /// Whether the next new record is to be followed slowly. The next two fields identify the
+    /// record that is followed now.
     private boolean follows;
 
     private @Nullable TopicPartition followed;
@@ -177,7 +179,8 @@ public final class RecordFlow {
     /// The flow of a second cluster; null for none.
     private @Nullable RecordFlow right;
 
-    /// Lets the flow of a second cluster keep this one's pace. It gets its own snapshots.
+    /// Makes the flow of a second cluster keep the pace of this flow. The other flow gets its own
+    /// snapshots.
     ///
     /// @param other null for none
     public void setRight(@Nullable RecordFlow other) {
@@ -217,8 +220,8 @@ public final class RecordFlow {
         killed = -1;
     }
 
-    /// The student kills a broker. As soon as it is down, the picture shows all that has happened,
-    /// so that nothing travels over its broken lines.
+    /// Call it when the student kills a broker. As soon as the broker is down, the picture jumps to
+    /// the newest state, so that nothing travels over its broken wires.
     public void catchUpWhenDown(int node) {
         killed = node;
         onRight(other -> other.catchUpWhenDown(node));
@@ -231,13 +234,14 @@ public final class RecordFlow {
         followed = null;
     }
 
-    /// @param times how many times longer everything is on its way: 2 at half speed
+    /// @param times how many times longer each transfer takes: 2 at half speed
     public void setSlowdown(double times) {
         this.times = times;
         onRight(other -> other.setSlowdown(times));
     }
 
-    /// @param factor the same during the slow motion of an episode, on top of [#setSlowdown]
+    /// @param factor how many times longer each transfer takes during the slow motion of an
+    ///   episode, on top of [#setSlowdown]
     public void setSlowMotion(double factor) {
         slowMotion = factor;
     }
@@ -247,12 +251,11 @@ public final class RecordFlow {
         showsGroupRequests = areShown;
     }
 
-    /// The records that are on their way now.
     public List<Transfer> transfers() {
         return List.copyOf(transfers);
     }
 
-    /// When everything that has happened so far will be shown.
+    /// The pulse's time at which all changes so far will have been shown.
     public long settledAtMs() {
         long last = right == null ? Long.MIN_VALUE : right.settledAtMs();
         for (Map<?, ? extends Delayed<?>> tracks :
@@ -293,8 +296,9 @@ public final class RecordFlow {
         return shown;
     }
 
-    // ---- when things are shown -----------------------------------------------------------------
 
+    /// Schedules the changes of a new snapshot, and starts their transfers.
+    ///
     /// @param atMs the pulse's time; [Long#MIN_VALUE] to show everything at once
     private void take(Snapshot now, Reads reads, long atMs) {
         for (TopicView topic : now.topics()) {
@@ -342,7 +346,7 @@ public final class RecordFlow {
         }
     }
 
-    /// One dot stands for all commits of a group since the last snapshot.
+    /// Starts one transfer for all commits of a group since the last snapshot.
     private void takeRequests(GroupView group, long readAtMs) {
         GroupView before = seen == null ? null : seen.group(group.name());
         if (before == null || group.lags().isEmpty()) {
@@ -368,7 +372,8 @@ public final class RecordFlow {
                 .forEach(tracks -> tracks.keySet().removeIf(group -> now.group(group) == null));
     }
 
-    /// A program from outside has no ledger. The answers to its fetches say what it got.
+    /// Schedules the reads of an external client from the answers to its fetches, because the
+    /// ledger does not cover it.
     private void takeFetches(Snapshot now, ClientView client, long atMs) {
         if (seen == null || atMs == Long.MIN_VALUE) {
             return;
@@ -396,7 +401,8 @@ public final class RecordFlow {
         }
     }
 
-    /// A consumer reports its rows a moment before the records that they come from.
+    /// Delays a table's change until the consumer's records have arrived. A consumer reports its
+    /// rows a moment before the records that they come from.
     private void takeTable(TableChanged table, long atMs) {
         DelayedNumber read = consumed.get(table.client());
         long shownMs =
@@ -406,7 +412,7 @@ public final class RecordFlow {
         tables.computeIfAbsent(table.table(), _ -> new Delayed<>(table)).change(table, shownMs);
     }
 
-    /// That of the leader; null without one.
+    /// The delayed high watermark of the partition's leader; null without a leader.
     private @Nullable DelayedNumber highWatermark(Snapshot now, TopicPartition id) {
         PartitionView partition = now.partition(id.topic(), id.partition());
         return partition == null ? null : highWatermarks.get(new Replica(id, partition.leader()));
@@ -438,6 +444,8 @@ public final class RecordFlow {
         return tracks.computeIfAbsent(new Replica(id, log.node()), _ -> new DelayedNumber());
     }
 
+    /// Schedules a replica's log end offset, and starts the transfers of its new records.
+    ///
     /// @param leader the log from which new records are copied; null for the leader's own
     /// @return when the end of the log is shown
     private long takeEnd(
@@ -471,6 +479,8 @@ public final class RecordFlow {
         return end.set(to, go(Kind.COPY, id, from, to, "", log.node(), leader.node(), leavesMs));
     }
 
+    /// Starts a transfer.
+    ///
     /// @return when the records arrive
     private long go(
             Kind kind,
@@ -492,6 +502,8 @@ public final class RecordFlow {
         return Math.round((slow ? SLOW_TRAVEL_MS : TRAVEL_MS) * times * slowMotion);
     }
 
+    /// Adds a transfer, or merges it into the previous one on the same route.
+    ///
     /// @return when the records arrive
     private long add(Transfer transfer) {
         for (int i = transfers.size() - 1; i >= 0; i--) {
@@ -503,7 +515,8 @@ public final class RecordFlow {
                     return other.arrivesMs();
                 }
                 if (transfer.arrivesMs() < other.arrivesMs()) {
-                    // It would overtake. Behind a slow record it waits until the wire is free.
+                    // The new transfer would overtake the other, so delay it. Behind a slow record
+                    // it waits until the wire is free.
                     long ms = transfer.arrivesMs() - transfer.departsMs();
                     boolean isSlow = other.arrivesMs() - other.departsMs() > ms;
                     return add(transfer.leavingAt(isSlow ? other.arrivesMs() : other.departsMs()));
@@ -545,6 +558,8 @@ public final class RecordFlow {
         piles.answered(requireNonNull(seen), client, records, arrivesMs);
     }
 
+    /// Starts the transfer of a producer's newest answer, once its records are shown as stored.
+    ///
     /// @return when the producer knows that its newest records are done
     private long takeAnswer(Snapshot now, ClientView client, long atMs) {
         long storedAtMs = atMs;
@@ -572,7 +587,8 @@ public final class RecordFlow {
         return arrivesMs;
     }
 
-    /// A producer tries again at once. One error at a time travels on each wire.
+    /// Starts the transfers of producers' errors. A producer retries at once, so only one error at
+    /// a time travels for each partition.
     private void takeErrors(Snapshot now, long atMs) {
         for (ClientView client : now.clients()) {
             ClientView before =
@@ -666,7 +682,8 @@ public final class RecordFlow {
                                         run.id(),
                                         new Snapshot.Range(reported.from(), reported.to()),
                                         atMs));
-                // A report does not say which of its reads are repeats. They count as its last.
+                // A report does not say which of its reads are duplicates, so assume that they are
+                // the last ones.
                 long later = totals.consumed() - reported.after();
                 repeats.set(Math.max(repeats.last(), totals.duplicates() - later), arrivesMs);
                 recordTotals.read(now.diagnostics().totals(), client, later, arrivesMs);
@@ -675,6 +692,8 @@ public final class RecordFlow {
         repeats.set(totals.duplicates(), track.set(totals.consumed(), atMs));
     }
 
+    /// Starts the transfer of records to a consumer, once they are shown as committed.
+    ///
     /// @return when the records arrive
     private long takeRead(
             Snapshot now, ClientView client, TopicPartition id, Snapshot.Range run, long atMs) {
@@ -701,7 +720,6 @@ public final class RecordFlow {
         return go(Kind.READ, id, run.from(), run.to(), client.name(), log.node(), -1, leavesMs);
     }
 
-    // ---- what is shown -------------------------------------------------------------------------
 
     private Snapshot show(Snapshot now, long frameMs) {
         List<NodeView> nodes = deaths.shown(now.nodes(), transfers);

@@ -19,13 +19,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// Says who may use a topic or a group.
+/// Draws the ACLs of a topic or a group as pills.
 public record AclMarks(DrawingBuilder drawing, StageScene scene) {
     private static final double GAP = 6;
     private static final int IN_ROW_MAX = 8;
 
-    /// Lists the ACLs of a topic below its first partition, and counts those that have no room. A
-    /// lesson also shows the one that was just removed.
+    /// Lists the ACLs of a topic below its first partition, and counts the ACLs that do not fit. A
+    /// lesson also shows the ACL that was just removed.
     void ofTopic(LinesAroundLog lines, Box line) {
         TopicPartition id = lines.log().row().log().id();
         if (id.partition() != 0 || !MarkRoom.hasAclLine(scene) || !scene.shows(Sign.ACL)) {

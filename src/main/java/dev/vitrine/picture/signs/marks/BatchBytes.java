@@ -21,15 +21,15 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// A bracket and a bar for the bytes of each stored batch. The outline of a bar is the size without
-/// compression. All bars of a log have the same scale.
+/// Draws a bracket and a size bar for each stored batch. The outline of a bar is the uncompressed
+/// size. All bars of a log have the same scale.
 record BatchBytes(LinesAroundLog lines, Colour colour) {
     /// Keeps the brackets of neighbours apart.
     private static final double INSET = 2;
 
     private static final double HOOK = 5;
 
-    /// From the bracket to the bar.
+    /// The gap between the bracket and the bar.
     private static final double SPACING = 3;
 
     private static final double PADDING = 5;
@@ -104,9 +104,9 @@ record BatchBytes(LinesAroundLog lines, Colour colour) {
         }
     }
 
-    /// Writes the longest text that fits, into the widest place.
+    /// Draws the longest text that fits into the widest of the boxes.
     ///
-    /// @param places the bar, the rest of its outline, and the room after the outline
+    /// @param places the bar, the rest of its outline, and the space after the outline
     private void write(List<String> texts, Box bar, List<Box> places) {
         DrawingBuilder drawing = lines.drawing();
         Box place = Collections.max(places, Comparator.comparingDouble(Box::width));
@@ -126,7 +126,7 @@ record BatchBytes(LinesAroundLog lines, Colour colour) {
                                 isOnBar ? fill : lines.track().on()));
     }
 
-    /// The longest first.
+    /// The alternative labels for the batch's size, the longest first.
     private static List<String> texts(StoredBatch batch) {
         String size = kilobytes(batch.size().batchBytes());
         if (!batch.isCompressed()) {

@@ -31,10 +31,10 @@ record CommittedFlags(LinesAroundLog lines, ProgressRule rule, Note note) {
     private static final double HALF_DIGIT = 4;
 
     /// @param own the line of the group
-    /// @param position the group's mark in that line; null for none
-    /// @return the box of the flag; null if there is no room for it
+    /// @param position the bounds of the group's position mark in that line; null for none
+    /// @return the bounds of the flag; null if it was not drawn
     @Nullable Box draw(Box own, @Nullable Box position) {
-        // The bar of the group has an offset that is not in view.
+        // If the committed offset is out of view, the group's bar shows it.
         if (lines.heights().hasBars() && rule.progress().committed() >= 0 && !hasPole()) {
             return null;
         }
@@ -44,7 +44,7 @@ record CommittedFlags(LinesAroundLog lines, ProgressRule rule, Note note) {
                         ? draw(note.forms(), lines.spare(), null, lines::take)
                         : null;
         flag = flag != null ? flag : draw(note.forms(), lines.above(), null, lines::take);
-        // The mark of the position names the group.
+        // The position mark already names the group, so the short form is enough.
         flag =
                 flag != null
                         ? flag
@@ -57,14 +57,15 @@ record CommittedFlags(LinesAroundLog lines, ProgressRule rule, Note note) {
         if (flag != null || rule.flagOffset() < 0) {
             return flag;
         }
-        // In the grid, a flag takes the place of ticks only if a text refers to it and not to them.
+        // In the grid, a flag replaces ticks only if a text refers to the flag and not to the
+        // ticks.
         return lines.heights().hangsFlags()
                         && (rule.scene().refersTo(Sign.READ) || !note.isReferenced())
                 ? null
                 : draw(brief, own, position, lines::take);
     }
 
-    /// The room that a flag needs after the mark of the position.
+    /// The width that the shortest flag needs after the position mark.
     double width() {
         return GAP + lines.drawing().pillWidth(note.forms().getLast());
     }
@@ -91,7 +92,7 @@ record CommittedFlags(LinesAroundLog lines, ProgressRule rule, Note note) {
         boolean hasPole = hasPole();
         if (hasPole) {
             xs.add(pole() - POLE / 2);
-            // A word at the record before it may reach the pole.
+            // A label at the previous record may extend to the pole.
             xs.add(pole() + POLE / 2);
         } else if (rule.progress().committed() < lines.track().window().from()) {
             xs.add(cells.x());
@@ -126,7 +127,8 @@ record CommittedFlags(LinesAroundLog lines, ProgressRule rule, Note note) {
         return window.edge(rule.flagOffset());
     }
 
-    /// Frames the empty place at which the group's next reader will begin, and gives it its offset.
+    /// If the committed offset is the log end, frames the empty cell at which the group's next
+    /// consumer will begin, and labels it with its offset.
     private void nextPlace() {
         long offset = rule.progress().committed();
         ReplicaView log = lines.log().row().log();

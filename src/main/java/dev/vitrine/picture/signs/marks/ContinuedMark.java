@@ -12,12 +12,12 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/// Draws a dashed line with words before the first record after a break.
+/// Draws a labelled, dashed line before the first record that a group read after a break.
 record ContinuedMark(LinesAroundLog lines, Note note) {
     private static final double GAP = 5;
     private static final double WIDTH = 1.5;
 
-    /// It leaves to the flag the line that the flag prefers.
+    /// Tries first the line that the committed offset's flag does not prefer.
     void draw() {
         boolean isDrawn =
                 lines.heights().hangsFlags()

@@ -12,7 +12,7 @@ import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.shapes.TextStyle;
 
-/// Draws an empty box with words in place of a log whose disk was wiped.
+/// Draws a labelled, empty box instead of a log whose disk was wiped.
 public final class EmptyDisk {
     private static final double RADIUS = 7;
     private static final double EDGE = 1.5;

@@ -13,8 +13,8 @@ import dev.vitrine.picture.shapes.Shape;
 
 import java.util.List;
 
-/// Draws a band below the records of each leader epoch, with its name. Where the name does not fit,
-/// the band has only the number.
+/// Draws a band below the records of each leader epoch, labelled "epoch 2". A narrow band has only
+/// the number.
 record EpochBands(LogSigns signs) {
     private static final double RADIUS = 4;
     private static final double WASH = 0.1;

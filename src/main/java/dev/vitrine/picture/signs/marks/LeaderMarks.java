@@ -36,8 +36,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Asks the placer for the marks of the groups around the leader's cells, and for those of the log
-/// that have shapes of their own.
+/// Queues with the placer the marks that only the leader's log has: the progress of groups, the
+/// last stable offset, ACLs, timestamps, batch sizes and the size limit.
 record LeaderMarks(StageScene scene, RecordContents contents, LinesAroundLog lines) {
     void add(PartitionView partition, List<GroupView> shown) {
         Placer placer = lines.placer();
@@ -71,7 +71,7 @@ record LeaderMarks(StageScene scene, RecordContents contents, LinesAroundLog lin
                             new BatchBytes(lines, Colour.hueText(scene.hue(id)))
                                     .draw(lines.below(0), cells));
         }
-        // The groups that a text names choose their places first.
+        // The groups that a text refers to are laid out first.
         plain.stream()
                 .sorted(
                         Comparator.comparing(
@@ -121,7 +121,7 @@ record LeaderMarks(StageScene scene, RecordContents contents, LinesAroundLog lin
         if (positionGivesWay
                 || (spare != null
                         && (next == null ? lines.taken().isFree(spare) : next.fitsSpare()))) {
-            // The position comes last, because it has the most places and forms.
+            // The position mark comes last, because it has the most candidate positions and forms.
             if (lines.heights().hangsFlags()
                     && (scene.refersTo(Sign.COMMITTED)
                             || !(scene.refersTo(Sign.LAG) || scene.refersTo(Sign.UNREAD)))) {
@@ -134,7 +134,7 @@ record LeaderMarks(StageScene scene, RecordContents contents, LinesAroundLog lin
             Optional.ofNullable(next).ifPresent(PositionMarks::next);
             return;
         }
-        // In a low row the flag stands for both if they are at the same offset.
+        // In a low row, the flag also stands for the position if both are at the same offset.
         boolean isOneSign =
                 flag != null
                         && next != null

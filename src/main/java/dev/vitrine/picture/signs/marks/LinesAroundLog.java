@@ -30,15 +30,16 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// A log with the lines that its frame gives to marks. Marks know their frame only through this.
+/// A drawn log, with the lines above and below it that the layout reserves for marks. Marks access
+/// the layout only through this class.
 public final class LinesAroundLog {
     /// The height of a sign in a line that is high enough.
     private static final double SIGN = DrawingBuilder.PILL_HEIGHT;
 
-    /// Between two signs of a line, and between the offsets and the first line.
+    /// The gap between two signs of a line, and between the offsets and the first line.
     private static final double APART = 2;
 
-    /// How far signs may reach into the padding of the card.
+    /// How far signs may extend into the padding of the card.
     private static final double REACH = 6;
 
     private static final double REACH_SHARE = 0.05;
@@ -50,14 +51,14 @@ public final class LinesAroundLog {
     private final TakenPlaces taken;
     private final LogPlaces site;
 
-    /// The number of lines above the spare one.
+    /// The number of group lines above the spare line.
     private final int beforeSpare;
 
-    /// The places of the ticks.
+    /// The areas reserved for read ticks.
     private final TakenPlaces wanted = new TakenPlaces();
 
-    /// @param title the lines in which the replica has its name
-    /// @param groups those that have marks here
+    /// @param title the lines that hold the replica's name
+    /// @param groups the groups that have marks at this log
     LinesAroundLog(
             LogDrawing log,
             List<Box> title,
@@ -95,7 +96,8 @@ public final class LinesAroundLog {
         site.add(placer, note);
     }
 
-    /// For a mark whose shape has no room. If a text refers to it, its words take any place.
+    /// The fallback for a mark whose shape does not fit: if a text refers to the mark, adds it as
+    /// an ordinary note.
     void addIfReferenced(Note note) {
         if (note.isReferenced()) {
             add(note);
@@ -119,7 +121,7 @@ public final class LinesAroundLog {
         return new Subject.OfReplica(view.id().topic(), view.id().partition(), view.node());
     }
 
-    /// The n-th line for groups, from 0. It has no height if the frame has fewer.
+    /// The n-th line for groups, from 0. Its height is 0 if the layout has fewer lines.
     Box below(int n) {
         double height = n < heights.count() ? Math.min(SIGN, heights.line()) : 0;
         return across(
@@ -136,7 +138,7 @@ public final class LinesAroundLog {
         return heights.above() == 0 ? null : across(track().box().y() - heights.above(), SIGN);
     }
 
-    /// The line below those of the groups; null if there is none.
+    /// The spare line below the lines of the consumer groups; null if there is none.
     @Nullable Box spare() {
         return heights.spare() == 0
                 ? null
@@ -154,7 +156,7 @@ public final class LinesAroundLog {
         return new Box(x, line.y(), width, line.height());
     }
 
-    /// The part of a line at some cells.
+    /// The part of a line that spans a range of cells.
     ///
     /// @param to exclusive
     Box at(Box line, long from, long to) {
@@ -162,7 +164,7 @@ public final class LinesAroundLog {
         return in(line, x, track().cell(to - 1).right() - x);
     }
 
-    /// Takes a place if it is within the row and free.
+    /// Reserves the box if it is within the row and free, and returns whether it did.
     boolean take(Box box) {
         Box all = across(box.y(), box.height());
         return box.height() > 0
@@ -175,27 +177,27 @@ public final class LinesAroundLog {
         return taken;
     }
 
-    /// For words about the log itself, the best first.
+    /// The lines for notes about the log itself, the preferred line first.
     ///
-    /// @param isRead whether groups have the lines below the cells
+    /// @param isRead whether groups use the lines below the cells
     public List<Box> all(boolean isRead) {
         Stream<Box> below = IntStream.range(0, heights.count()).mapToObj(this::below);
         Stream<Box> others = Stream.of(above(), spare()).filter(Objects::nonNull);
         return (isRead ? Stream.concat(others, below) : Stream.concat(below, others)).toList();
     }
 
-    /// Notes the place of a tick. Ticks come last, so that a sign without another place can cover
-    /// them.
+    /// Reserves space for a read tick. The reservation is weak: ticks are drawn last, so a sign
+    /// that fits nowhere else can take their space.
     void want(Box box) {
         wanted.reserve(box);
     }
 
-    /// Like [#take], but it leaves the places of ticks free.
+    /// Like [#take], but also fails if the box overlaps the space reserved for ticks.
     boolean takeUnwanted(Box box) {
         return wanted.isFree(box) && take(box);
     }
 
-    /// Adds the element of a sign. A click selects the first thing that it is about.
+    /// Adds the element of a sign. A click selects the sign's first subject.
     void describe(String id, String text, String tip, Box box, SignMeaning meaning) {
         String state = meaning.sign() == null ? "" : meaning.sign().name();
         Subject subject = meaning.about().getFirst();
@@ -212,12 +214,12 @@ public final class LinesAroundLog {
                                 .with(meaning));
     }
 
-    /// What the stage calls a client or a group.
+    /// The display name of a client or a group.
     String nameOf(String id) {
         return names.of(id);
     }
 
-    /// A vertical line that has gaps for the texts on its way.
+    /// Draws a vertical line, with gaps for the labels that it would cross.
     void pole(double x, double top, double bottom, double width, Colour colour, Shape.Dash dash) {
         List<Box> gaps = new ArrayList<>(taken.textsIn(new Box(x - 1, top, 2, bottom - top)));
         gaps.add(new Box(x, bottom, 0, 0));

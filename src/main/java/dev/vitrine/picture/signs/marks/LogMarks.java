@@ -17,19 +17,21 @@ import dev.vitrine.picture.signs.rules.SignRules;
 import java.util.List;
 import java.util.Set;
 
-/// Asks the placer for all signs at a log, in any frame.
+/// Queues all signs of a log with the placer. Every layout uses this class.
 ///
-/// @param drawnElsewhere the signs that the frame shows on its wires or in a column
+/// @param drawnElsewhere the signs to skip, because the layout shows them on its wires or in a
+///   column
 public record LogMarks(
         StageScene scene, RecordContents contents, Placer placer, Set<Sign> drawnElsewhere) {
-    /// @param title the lines in which the replica has its name
-    /// @return takes further notes
+    /// @param title the lines that hold the replica's name
+    /// @return the log's lines, to which the caller can add further notes
     public LinesAroundLog add(
             PartitionView partition, LogDrawing drawn, List<Box> title, LogLines heights) {
         return add(partition, drawn, title, heights, scene.shownGroups().shown(partition.id()));
     }
 
-    /// @param marked the groups that get a flag and ticks. Only a lesson has notes about the others
+    /// @param marked the groups that get a flag and ticks. Only a lesson has notes about the other
+    ///   groups
     public LinesAroundLog add(
             PartitionView partition,
             LogDrawing drawn,

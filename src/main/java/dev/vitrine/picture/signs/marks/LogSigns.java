@@ -25,10 +25,10 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/// Draws at one replica's log what has shapes of its own: the places of records that it lacks or
-/// that are lost, the epochs, and the names of its lines.
+/// Draws the signs with their own shapes at one replica's log: placeholder cells for missing or
+/// lost records, the epoch bands, and the label of the high watermark.
 ///
-/// @param lines those in which a name may stand
+/// @param lines the lines that may hold that label
 record LogSigns(Replication replication, LinesAroundLog around, List<Box> lines) {
     static final TextStyle STYLE = TextStyle.STRONG;
     private static final double RADIUS = 5;
@@ -41,7 +41,7 @@ record LogSigns(Replication replication, LinesAroundLog around, List<Box> lines)
         if (missing.size() > 0) {
             drawn().track().signs().add(say("%s behind", NumberFormats.grouped(missing.size())));
         }
-        // Truncated records keep their places.
+        // Truncated records keep their cells, so draw no placeholders over them.
         if (window().detail() != Detail.BAR && drawn().row().end() <= missing.from()) {
             places(missing)
                     .forEach(cell ->
@@ -81,14 +81,15 @@ record LogSigns(Replication replication, LinesAroundLog around, List<Box> lines)
                 && replication.partition().replicas().size() > 1) {
             new EpochBands(this).draw();
         }
-        // In several logs that grow the names would come and go. The legend explains the line.
+        // With several growing logs the labels would flicker, so the legend explains the line
+        // instead.
         if (scene.options().isLesson()
                 || (scene.partitions().size() == 1 && scene.details().ofLeader(log().id()))) {
             placer().add(scene.refersTo(Sign.HIGH_WATERMARK), new MarkLines(this)::draw);
         }
     }
 
-    /// It is as tall as the records beside it.
+    /// The bounds of a placeholder cell, as tall as the records beside it.
     private Box outline(Box cell) {
         boolean isPlain =
                 around.heights().hangsFlags()
@@ -119,7 +120,7 @@ record LogSigns(Replication replication, LinesAroundLog around, List<Box> lines)
         return replication.partition().leader() == log().node();
     }
 
-    /// The box around the visible cells of some columns; empty if none is visible.
+    /// The bounds of the visible cells in a range of columns; empty if none is visible.
     ///
     /// @param to exclusive
     Optional<Box> cells(long from, long to) {

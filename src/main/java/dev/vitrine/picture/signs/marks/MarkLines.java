@@ -17,10 +17,11 @@ import dev.vitrine.picture.signs.rules.ProgressRule;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Makes the lines of the high watermark and the last stable offset signs that a text can refer to,
-/// and names the leader's high watermark. [LeaderMarks] names the last stable offset.
+/// Adds sign elements for the lines of the high watermark and the last stable offset, so that texts
+/// can refer to them. Also labels the leader's high watermark. [LeaderMarks] labels the last stable
+/// offset.
 record MarkLines(LogSigns signs) {
-    /// From a line to its name.
+    /// The gap between a line and its label.
     private static final double GAP = 7;
 
     /// Makes the box of a line wide enough for the mouse.
@@ -32,7 +33,7 @@ record MarkLines(LogSigns signs) {
         Box stable = signs.drawn().line(LogMark.LAST_STABLE_OFFSET);
         Box high = signs.drawn().line(LogMark.HIGH_WATERMARK);
         if (high != null) {
-            // In a single log it is the end of the log, which needs no name.
+            // Without followers, the high watermark is the log end, which needs no label.
             boolean matters =
                     (signs.replication().partition().replicas().size() > 1 || stable != null)
                             && (log.highWatermark() < log.logEndOffset()
@@ -74,10 +75,10 @@ record MarkLines(LogSigns signs) {
         signs.sign("line-" + sign.word(), text, box, signs.meaning(sign, colour));
     }
 
-    /// Writes the name beside the line. Where cells are in the way, the line grows up or down to
-    /// it.
+    /// Draws the label beside the line. If cells are in the way, the line is extended up or down to
+    /// the label.
     ///
-    /// @return the box of the name, or of the line if it gets none
+    /// @return the bounds of the label, or of the line if it gets no label
     private Box named(Box line, String text) {
         if (!signs.isLeader() || signs.window().detail() == Detail.BAR) {
             return line;

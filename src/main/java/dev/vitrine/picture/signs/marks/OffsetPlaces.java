@@ -16,14 +16,14 @@ import dev.vitrine.picture.shapes.TakenPlaces;
 import dev.vitrine.picture.shapes.TextStyle;
 import dev.vitrine.picture.signs.LogLines;
 
-/// Gives each offset that is an answer its place in the leader's log, also beyond the end of the
-/// log. `AnswerMarks` draws on these places.
+/// Adds an element in the leader's log for each offset that is a possible answer to a question,
+/// also beyond the log end. `AnswerMarks` draws on these elements.
 public final class OffsetPlaces {
     private static final double PALE = 0.08;
     private static final double RADIUS = 5;
     private static final double EDGE = 2;
 
-    /// The value of such a place.
+    /// The value of the element for one such offset.
     public record Of(Spot spot) implements DrawnElement.Value {}
 
     private OffsetPlaces() {}
@@ -44,7 +44,7 @@ public final class OffsetPlaces {
             Box below = Box.around(cell.centreX(), y, cell.centreX(), y, 4);
 
             if (spot.offset() >= drawn.row().end() && room.hasNoText(cell)) {
-                // Words about the log then look for another place.
+                // The plate occupies the cell, so that notes about the log avoid it.
                 Paint pale = Paint.mix(Colour.ACCENT, PALE, Colour.CARD);
                 drawing.add(new Shape.Plate(cell, RADIUS, pale, pale, EDGE, Shape.Dash.SOLID));
             }

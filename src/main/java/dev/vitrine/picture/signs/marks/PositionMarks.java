@@ -13,15 +13,17 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Marks where a group reads next.
+/// Draws a labelled triangle at the offset that a group reads next.
 record PositionMarks(LinesAroundLog lines, Box line, ReadCells readings, Note note) {
-    /// The room for the triangle.
+    /// The width reserved for the triangle.
     private static final double POINTER = 14;
 
     /// @param isLeft whether the text is on the left of the triangle
     private record Form(Box line, String text, boolean isLeft) {}
 
-    /// @return the box of the mark; null if there is none
+    /// Draws the first form of the mark that fits.
+    ///
+    /// @return the bounds of the mark; null if no form fits
     @Nullable Box next() {
         long next = readings.next();
         String whole = whole();
@@ -57,7 +59,7 @@ record PositionMarks(LinesAroundLog lines, Box line, ReadCells readings, Note no
                 && lines.taken().isFree(place(new Form(spare, "", false), readings.next()));
     }
 
-    /// Whether the whole mark and so much more fit into the group's line.
+    /// Whether the mark with its longest label, plus `width` pixels, fits into the group's line.
     boolean leavesRoom(double width) {
         return place(new Form(line, whole(), false), readings.next()).right() + width
                 <= line.right();
@@ -71,7 +73,8 @@ record PositionMarks(LinesAroundLog lines, Box line, ReadCells readings, Note no
         return LinesAroundLog.in(form.line, form.isLeft ? x + POINTER - width : x, width);
     }
 
-    /// @param isInRow whether the row has the offset; otherwise the triangle would point at another
+    /// @param isInRow whether the offset is in view. If not, the triangle is omitted, because it
+    ///   would point at another offset
     private void write(Form form, Box box, boolean isInRow) {
         DrawingBuilder drawing = lines.drawing();
         Paint colour = Paint.of(readings.progress().textColour());

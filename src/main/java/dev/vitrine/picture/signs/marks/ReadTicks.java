@@ -23,13 +23,13 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /// Draws a tick at each record that a group has read once. If several members have read in the row,
-/// the stretch of each has one tick and the member's name.
+/// each member's run of records gets one tick and the member's name.
 record ReadTicks(LinesAroundLog lines, Box line, ReadCells readings) {
     private static final double PLACE = 16;
     private static final double TICK = 11;
     private static final double PADDING = 4;
 
-    /// Asks the other signs to keep away.
+    /// Reserves space for the ticks, so that other signs avoid it if they can.
     void want() {
         boolean isShared = readings.isShared();
         for (CellRun<String> run : runs()) {
@@ -42,8 +42,8 @@ record ReadTicks(LinesAroundLog lines, Box line, ReadCells readings) {
         }
     }
 
-    /// Whether another sign has the place of the last tick. The others would say that the group has
-    /// read less.
+    /// Whether another sign occupies the space of the last tick. The remaining ticks would then
+    /// understate how far the group has read.
     boolean wouldEndEarly() {
         List<CellRun<String>> runs = runs();
         return !runs.isEmpty()
@@ -57,7 +57,7 @@ record ReadTicks(LinesAroundLog lines, Box line, ReadCells readings) {
             return;
         }
         boolean isShared = readings.isShared();
-        // Beside ticks without a name, a name without a tick would look like another thing.
+        // Beside unlabelled ticks, a name without a tick would look like a different sign.
         boolean allFit = runs().stream().allMatch(run -> fits(run, PADDING));
         double around = allFit ? PADDING : PLACE + 2 * PADDING;
         for (CellRun<String> run : runs()) {
@@ -91,7 +91,7 @@ record ReadTicks(LinesAroundLog lines, Box line, ReadCells readings) {
         }
     }
 
-    /// Leaves room for the line that stands between two members.
+    /// The bounds of a member's run, with a margin for the line between two members.
     private Box stretch(CellRun<String> run) {
         Box cells = lines.at(line, run.from(), run.to());
         return LinesAroundLog.in(
@@ -103,7 +103,9 @@ record ReadTicks(LinesAroundLog lines, Box line, ReadCells readings) {
         return letters + around <= stretch(run).width();
     }
 
-    /// @return false if another sign has the place
+    /// Draws a run as a plate with the member's name.
+    ///
+    /// @return false if another sign occupies the space
     private boolean named(CellRun<String> run) {
         DrawingBuilder drawing = lines.drawing();
         Box box = stretch(run);

@@ -12,10 +12,10 @@ import dev.vitrine.picture.signs.rules.ProgressRule;
 
 import java.util.List;
 
-/// Shows beside a group's flag what a reset of its offset did: the words that it was refused, or an
-/// arrow from the former offset back to the flag.
+/// Draws the result of an offset reset beside a group's flag: a label that the reset was refused,
+/// or an arrow from the former offset back to the flag.
 ///
-/// @param flag of the committed offset
+/// @param flag the bounds of the committed offset's flag
 record ResetMarks(LinesAroundLog lines, ProgressRule rule, Box flag) {
     private static final double GAP = 6;
     private static final double PEN = 2;
@@ -30,7 +30,9 @@ record ResetMarks(LinesAroundLog lines, ProgressRule rule, Box flag) {
         rule.resetTime().ifPresent(this::beside);
     }
 
-    /// @return false if there is no room
+    /// Draws the note as a pill left or right of the flag.
+    ///
+    /// @return false if it does not fit
     private boolean beside(Note note) {
         for (String text : note.forms()) {
             double width = lines.drawing().pillWidth(text);
@@ -52,7 +54,7 @@ record ResetMarks(LinesAroundLog lines, ProgressRule rule, Box flag) {
         return false;
     }
 
-    /// @return false if there is no room, or the flag has moved since
+    /// @return false if the arrow does not fit, or the flag has moved since the reset
     private boolean arrow(Note note, Rewind rewind) {
         OffsetWindow window = lines.track().window();
         if (!window.showsEdge(rewind.from()) || rewind.to() != rule.flagOffset()) {

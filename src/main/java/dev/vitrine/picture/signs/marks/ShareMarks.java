@@ -29,7 +29,7 @@ import dev.vitrine.picture.words.TransactionPart;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Writes below the records what a share group has done with them.
+/// Draws a share group's delivery state, holder and delivery count below each record.
 ///
 /// ```text
 /// share group kitchen ─────────────────
@@ -38,12 +38,12 @@ import java.util.stream.Stream;
 ///  delivery 2   delivery 1   delivery 1
 /// ```
 ///
-/// On a tight stage one pill has the holder or the state, and a count above 1.
+/// On a tight stage, a single pill shows the holder or the state, and the count if it is above 1.
 record ShareMarks(LinesAroundLog lines, StageScene scene, GroupView group) {
 
     private static final double SPACING = 6;
 
-    /// @param first the number of the group's first line
+    /// @param first the index of the group's first line
     void draw(int first, List<Cell> cells) {
         SharedPartition partition = group.shares().of(lines.log().row().log().id());
         boolean isWhole = lines.heights().ofShareGroup() == MarkRoom.SHARE_LINES;
@@ -71,8 +71,8 @@ record ShareMarks(LinesAroundLog lines, StageScene scene, GroupView group) {
         }
     }
 
-    /// Whether a member can get the record, and none has had it. For a record of a transaction that
-    /// depends on a setting of the group, so it gets no word.
+    /// Whether the record is available and was never delivered. False for a transactional record,
+    /// whose availability depends on a setting of the group.
     private static boolean isNew(Cell cell, SharedPartition partition) {
         return cell.state() == RecordState.COMMITTED
                 && cell.part() == TransactionPart.NONE
@@ -123,7 +123,8 @@ record ShareMarks(LinesAroundLog lines, StageScene scene, GroupView group) {
         }
     }
 
-    /// Says after the last count what the numbers are, if the cells are too narrow for that.
+    /// Adds the caption "deliveries" after the last count, if the cells are too narrow to include
+    /// that word.
     private void nameCounts(Box line, Cell last) {
         Box cell = lines.track().cell(last.offset());
         String word = "← " + say("deliveries");
@@ -230,7 +231,7 @@ record ShareMarks(LinesAroundLog lines, StageScene scene, GroupView group) {
         write(box.inset(1), isFilled ? Colour.CARD : colour, fill, forms);
     }
 
-    /// Writes the first form that fits, or else a part of the last.
+    /// Draws the first form that fits, or else the last form shortened.
     private void write(Box box, Colour colour, Paint on, String... forms) {
         TextStyle small = TextStyle.SMALL_STRONG;
         String text =

@@ -25,14 +25,14 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Draws `retention.bytes` as a ruler below the newest records that fit into it. Records before it
-/// are still there because Kafka deletes only whole segments. A step that refers to other things
-/// has no ruler.
+/// Draws `retention.bytes` as a ruler below the newest records that fit into the limit. Older
+/// records may remain, because Kafka deletes only whole segments. A step that refers only to other
+/// signs has no ruler.
 record SizeRuler(LinesAroundLog lines, StageScene scene) {
     private static final double WIDTH = 2;
     private static final double END = 6;
 
-    /// @param free the best line first
+    /// @param free the candidate lines, the preferred line first
     void draw(List<Box> free) {
         ReplicaView log = lines.log().row().log();
         TopicView topic = scene.snapshot().topic(log.id().topic());
@@ -101,7 +101,8 @@ record SizeRuler(LinesAroundLog lines, StageScene scene) {
         return true;
     }
 
-    /// Says why the records between the start of their segment and the ruler are still there.
+    /// Adds a label that explains why the records between the start of their segment and the ruler
+    /// are not deleted yet.
     private void beyond(Box line, long ruler) {
         List<Long> bases = lines.log().row().log().segments();
         long base = bases.stream().filter(at -> at <= ruler).reduce(ruler, (_, next) -> next);
@@ -117,7 +118,8 @@ record SizeRuler(LinesAroundLog lines, StageScene scene) {
         }
     }
 
-    /// The size that all producers of a topic give their records; 0 if there is none.
+    /// The record size in bytes that all producers of a topic use; 0 if they differ or it is
+    /// unknown.
     private long recordBytes(String topic) {
         List<Long> sizes =
                 scene.snapshot().clients().stream()

@@ -16,14 +16,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/// Draws brackets at the records that a group has not read yet: at those that it has committed
-/// anyway, and at those that wait for it.
+/// Draws brackets at the records that a group has not read yet: records that it has committed
+/// anyway, and records that wait for it.
 record WaitingBrackets(LinesAroundLog lines, Box line, ReadCells readings) {
     private static final double HOOK = 5;
     private static final double WIDTH = 1.5;
     private static final double GAP = 12;
 
-    /// @param position the group's mark in its line; null for none
+    /// @param position the bounds of the group's position mark in its line; null for none
     void draw(Note note, @Nullable Box position) {
         Range offsets = Objects.requireNonNull(note.meaning().offsets());
         long from = offsets.from();
@@ -90,7 +90,8 @@ record WaitingBrackets(LinesAroundLog lines, Box line, ReadCells readings) {
                                 .hasNoText(new Box(span.x(), span.y() - HOOK, span.width(), HOOK)));
     }
 
-    /// Its mark, such as "×2", has the whole height of the line.
+    /// Whether the record was read more than once. Its mark, such as "×2", fills the height of the
+    /// line.
     private boolean isRepeated(Cell cell) {
         return readings.of(cell).size() > 1;
     }

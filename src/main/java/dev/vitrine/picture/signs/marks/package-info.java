@@ -1,4 +1,4 @@
-/// Draws the marks that have shapes of their own at a log: flags, ticks, brackets and bands. Each
-/// frame calls [LogMarks], which gives them a [LinesAroundLog]. A mark without room falls back to
-/// its words.
+/// Draws the marks that have their own shapes at a log: flags, ticks, brackets and bands. Each
+/// layout calls [LogMarks], which gives the marks a [LinesAroundLog]. A referenced mark that does
+/// not fit falls back to an ordinary note.
 package dev.vitrine.picture.signs.marks;

@@ -14,7 +14,8 @@ import dev.vitrine.picture.signs.Note.Look;
 
 import java.util.Optional;
 
-/// Which address a broker has and advertises, and whose bootstrap server it is.
+/// Creates the notes on a broker's listening and advertised addresses, and on the clients that use
+/// the broker as their bootstrap server.
 final class AddressRule implements SignRule {
     @Override
     public void ofBroker(NodeView broker, Notes notes) {
@@ -39,7 +40,7 @@ final class AddressRule implements SignRule {
                             id,
                             Look.FILLED_PILL,
                             right,
-                            // A repeatable picture has no ports.
+                            // A reproducible picture has no port numbers.
                             broker.advertisedPort() > 0
                                     ? say("advertises %s", Addresses.of(broker.advertisedPort()))
                                     : say("tells clients its right address")));

@@ -28,15 +28,15 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// A bracket at each stored batch that a text refers to. Once idempotence is explained it has the
-/// sequence numbers, and a note says what they did to a repeat. Where batches are the subject, each
-/// has a bracket with the number of its records.
+/// Creates a bracket for each stored batch that a text refers to. Once the lesson has explained
+/// idempotence, the bracket can show the sequence numbers, and a note says whether a resent batch
+/// was stored again. Where batches are the theme, each batch gets a bracket with its record count.
 final class BatchRule implements SignRule {
     @Override
     public void ofReplica(ShownReplica replica, Notes notes) {
         BatchSigns signs = new BatchSigns(notes.scene());
         boolean areTheSubject = signs.areTheSubject();
-        // The bars of the sizes have the line.
+        // When batch sizes are shown, their bars occupy the line.
         if (areTheSubject ? signs.showsBytes() : !notes.scene().refersTo(Sign.BATCH)) {
             return;
         }
@@ -110,7 +110,8 @@ final class BatchRule implements SignRule {
                     records);
         }
 
-        /// Whether a further record came, for which the batch had no room.
+        /// Whether the batch was sent because a further record would have exceeded the producer's
+        /// batch size.
         private boolean wasFull() {
             ClientView producer = producer();
             if (producer == null || stored.records() < 2 || stored.isCompressed()) {
@@ -145,7 +146,7 @@ final class BatchRule implements SignRule {
                     : bracket(say("batch no. %s", numbers), say("no. %s", numbers), numbers);
         }
 
-        /// `4`, or `0–1`; empty for a batch without numbers.
+        /// The batch's sequence numbers: `4`, or `0–1`; empty if it has none.
         private String numbers() {
             int first = Objects.requireNonNull(record(stored.from()).place()).sequence();
             int last = Objects.requireNonNull(record(stored.to() - 1).place()).sequence();
@@ -154,13 +155,15 @@ final class BatchRule implements SignRule {
                     : first == last ? grouped(first) : grouped(first) + "–" + grouped(last);
         }
 
-        /// Numbers are the default. They tell something only beside a producer that has none.
+        /// Whether any producer has idempotence off. Sequence numbers are the default, so they are
+        /// worth showing only in contrast to such a producer.
         private boolean isNumberingTheSubject() {
             return scene.snapshot().clients().stream()
                     .anyMatch(each -> "off".equals(each.settings().get("idempotence")));
         }
 
-        /// What became of the batch, if it came a second time.
+        /// A note on whether the batch was stored again when it arrived a second time; empty if it
+        /// is no repeat.
         Optional<Note> repeat() {
             RecordRow first = record(stored.from());
             List<RecordRow> same =

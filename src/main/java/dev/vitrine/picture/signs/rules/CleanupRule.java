@@ -22,7 +22,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 
-/// What retention and compaction keep. Each note waits for a text.
+/// Creates the notes on the records that retention and compaction keep or delete. They appear only
+/// in a step whose text has references.
 final class CleanupRule implements SignRule {
     @Override
     public void ofReplica(ShownReplica replica, Notes notes) {

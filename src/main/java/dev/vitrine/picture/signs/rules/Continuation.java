@@ -18,12 +18,14 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Where a group last continued in a log after a break, and why there.
+/// The offset at which a group last resumed reading a log after a break, and a label that gives the
+/// reason.
 ///
 /// @param offset of the first record after the break
-/// @param forms the longest first
+/// @param forms alternative texts, the longest first
 public record Continuation(long offset, List<String> forms) {
-    /// Null without a break, and after a reset: then the group will continue elsewhere.
+    /// Null without a break, and after an offset reset, because the group will then continue
+    /// elsewhere.
     public static @Nullable Continuation of(ReadCells readings, LogRow row, StageScene scene) {
         TopicPartition id = row.log().id();
         ReadCells.Break last = readings.lastBreak();
@@ -39,8 +41,9 @@ public record Continuation(long offset, List<String> forms) {
         return new Continuation(offset, List.copyOf(forms));
     }
 
-    /// Whether a later rebalance has moved other partitions. This takeover would then look as if
-    /// the member had gone back.
+    /// Whether the last break is a takeover, and a later rebalance has moved only other partitions.
+    /// Its mark would then look as if the member had gone back. False if a text refers to the
+    /// partition.
     public static boolean isOld(ReadCells readings, TopicPartition id, StageScene scene) {
         ReadCells.Break last = readings.lastBreak();
         return last != null

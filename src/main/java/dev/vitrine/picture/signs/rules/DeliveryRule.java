@@ -13,7 +13,7 @@ import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.signs.Note.Look;
 import dev.vitrine.run.RecordRow;
 
-/// The record that a producer had to send again.
+/// Marks the record that a producer had to send again.
 final class DeliveryRule implements SignRule {
     @Override
     public void ofReplica(ShownReplica replica, Notes notes) {
@@ -24,7 +24,8 @@ final class DeliveryRule implements SignRule {
         }
     }
 
-    /// Later records of the same send may have needed only one try.
+    /// Marks only the first record, because later records of the same send may have needed only one
+    /// attempt.
     private static void retry(ShownReplica replica, ClientView producer, Notes notes) {
         Delivery delivery = producer.delivery();
         boolean isRetried =

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/// Who may lead, how a leader came to lead, and the changes that wait for a majority of the
-/// controllers.
+/// Creates the notes on leader elections: which replicas may lead, how the leader was elected, and
+/// which changes wait for a majority of the controllers.
 final class ElectionRule implements SignRule {
     @Override
     public void ofReplica(ShownReplica replica, Notes notes) {

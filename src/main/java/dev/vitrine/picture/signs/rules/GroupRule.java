@@ -24,9 +24,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// What there is to say about a whole group, and about its lag and its owner in each partition.
+/// Creates the notes on a whole group, and on its lag and owner in each partition.
 public record GroupRule(StageScene scene, GroupView group) {
-    /// For its heading, the most important first.
+    /// The notes for the group's heading, the most important first.
     public List<Note> all() {
         return Stream.of(
                         withoutCoordinator().or(this::rebalancing).or(this::rebalanced),
@@ -83,7 +83,8 @@ public record GroupRule(StageScene scene, GroupView group) {
                         group.state().isRebalancing() && scene.options().explains(Term.REBALANCE));
     }
 
-    /// What has just happened to it, or else how old the last answer about a watched group is.
+    /// The note that the group has just rebalanced. In a watched cluster, the age of the last
+    /// answer about a silent group instead.
     private Optional<Note> rebalanced() {
         Observation seen = scene.snapshot().diagnostics().observation();
         if (seen != null) {
@@ -135,8 +136,8 @@ public record GroupRule(StageScene scene, GroupView group) {
         return about;
     }
 
-    /// Its lag in a partition. A share group has no flag, so its start offset follows if a text
-    /// refers to it.
+    /// The notes on the group's lag in a partition. A share group has no flag, so its start offset
+    /// is added if a text refers to it.
     public List<Note> lagIn(PartitionView partition) {
         TopicPartition id = partition.id();
         Lag lag =
@@ -192,7 +193,7 @@ public record GroupRule(StageScene scene, GroupView group) {
         return all;
     }
 
-    /// @param former the client that owned it until the last rebalance
+    /// @param former the client that owned the partition until the last rebalance
     public Note moved(TopicPartition id, String former) {
         return Note.of(
                 "moved-" + id + "-" + group.name(),

@@ -33,9 +33,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-/// Where a key has moved, and in which order a group has read the records of a key that is in
-/// several partitions, or records with different keys that a text names. Without keys: which
-/// records went to a partition together.
+/// Creates the notes on record keys. They show where a key has moved to another partition, and in
+/// which order a group has read records from several partitions: records of one key, or records
+/// that a text names. For records without keys, they show which records went to a partition
+/// together.
 final class KeyRule implements SignRule {
     @Override
     public void ofReplica(ShownReplica replica, Notes notes) {
@@ -87,7 +88,8 @@ final class KeyRule implements SignRule {
         }
     }
 
-    /// Null unless the record before it with the same key is in another partition.
+    /// The note that the record's key has moved; null unless the previous record with that key is
+    /// in another partition.
     private static @Nullable Note moved(
             ShownReplica replica, @Nullable RecordFate record, KeyedRecords keyed) {
         List<RecordFate> all = record == null ? List.of() : keyed.withKeyOf(record);
@@ -108,7 +110,8 @@ final class KeyRule implements SignRule {
                 .withTip(words);
     }
 
-    /// Null unless a text compares the record with one in another partition.
+    /// The note on the record's order of sending and reading; null unless a text compares it with a
+    /// record in another partition.
     private static @Nullable Note order(
             ShownReplica replica, Cell cell, GroupProgress progress, Notes notes) {
         KeyedRecords keyed = new KeyedRecords(notes.scene(), notes.contents());
@@ -149,7 +152,8 @@ final class KeyRule implements SignRule {
                 .withTip(age + suffix);
     }
 
-    /// Only the first record in the key's last partition surely came before a late one.
+    /// Cuts the list after the first record in the key's last partition. Only that record was
+    /// surely read before a late record.
     private static List<RecordFate> untilMoved(List<RecordFate> all) {
         int end = all.size();
         while (end > 1 && all.get(end - 1).partition() == all.get(end - 2).partition()) {
@@ -163,8 +167,9 @@ final class KeyRule implements SignRule {
                 .anyMatch(each -> each.sign() == Sign.KEY_ORDER && each.offsets() == null);
     }
 
-    /// Words at all keys would fill the stage. So one key stands for them: the first that was read
-    /// out of order, or else the first in several partitions.
+    /// Whether the record has the one key that is labelled, because labels at all keys would fill
+    /// the stage. That is the first key that was read out of order, or else the first key in
+    /// several partitions.
     private static boolean isExample(
             RecordFate record, KeyedRecords keyed, GroupProgress progress, Notes notes) {
         Map<String, List<RecordFate>> byKey =
@@ -183,7 +188,7 @@ final class KeyRule implements SignRule {
                 .isPresent();
     }
 
-    /// @param all the records that are compared, in the order of their sending
+    /// @param all the compared records, in the order in which they were sent
     private record Order(
             RecordContents contents,
             ShownNames names,
@@ -219,7 +224,8 @@ final class KeyRule implements SignRule {
                     .orElse("");
         }
 
-        /// Whether the group has read a record after a newer one of its key, or after the newest.
+        /// Whether the group read the record after a newer record of its key, or after the newest
+        /// compared record.
         private boolean isLate(RecordFate record) {
             Read read = read(record);
             Read ofNewest = read(all.getLast());

@@ -29,9 +29,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/// Records that are lost, truncated, or in danger.
+/// Creates the notes on records that are lost, truncated, or stored on only one broker.
 final class LossRule implements SignRule {
-    /// More lost records are only counted.
+    /// The maximum number of record names in a label. With more lost records, the label shows their
+    /// count.
     private static final int NAMES_MAX = 4;
 
     @Override
@@ -104,7 +105,7 @@ final class LossRule implements SignRule {
         return new Range(all.getFirst().from(), all.getLast().to());
     }
 
-    /// One note counts all, although several audits may have found them.
+    /// One note counts all lost ranges, although several audits may have found them.
     private static Note lost(ShownReplica replica, List<Range> offsets) {
         return replica.note(
                 "lost-" + offsets.getFirst().from(),
@@ -193,15 +194,15 @@ final class LossRule implements SignRule {
                             ? "deleted: only this broker had them"
                             : "deleted: the new leader's records replace them");
         }
-        // A leader that has lost its disk did have them.
+        // From offset 0, the leader may have had the records before it lost its disk.
         return say(
                 from == 0
                         ? "deleted: the leader does not have them"
                         : "deleted: the new leader never had them");
     }
 
-    /// Records that were sent with acks=0 and never stored have no cell. Their note stands at the
-    /// two records between which they belong.
+    /// Adds a note on records that were sent with acks=0 and never stored. They have no cell, so
+    /// the note stands in the gap where they belong.
     private static void neverStored(ShownReplica replica, ClientView producer, Notes notes) {
         TopicView topic = notes.scene().snapshot().topic(replica.id().topic());
         if (topic == null
@@ -248,7 +249,8 @@ final class LossRule implements SignRule {
         }
     }
 
-    /// A broker that is down or cut off may still have the records.
+    /// Adds a producer's count of lost records. The note says "in no log" only if all brokers run
+    /// and no log holds lost records: a broker that is down or cut off may still have them.
     @Override
     public void ofClient(ClientView client, Notes notes) {
         Produced totals = client.produced();

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// Collects the notes of the rules, and knows which of them a text refers to.
+/// Collects the notes of the rules, and marks the notes that a text refers to.
 final class Notes {
     private final StageScene scene;
     private final RecordContents contents;
@@ -38,14 +38,15 @@ final class Notes {
         return scene.options().explains(term);
     }
 
-    /// Adds a note if its sign is shown here.
+    /// Adds a note if the scene shows its sign.
     void add(Note note) {
         if (scene.shows(note.meaning())) {
             addAnyway(note);
         }
     }
 
-    /// For a rule that has a reason of its own to show a sign, such as news.
+    /// Adds a note even if the scene does not show its sign. For a rule with its own reason, such
+    /// as a recent change.
     void addAnyway(Note note) {
         for (int i = 0; i < all.size(); i++) {
             Note other = all.get(i);
@@ -60,21 +61,23 @@ final class Notes {
         all.add(scene.marked(note));
     }
 
-    /// For further words of a sign that is shown in another form, too.
+    /// Adds a note only if a text refers to it. For an extra label of a sign that is also shown in
+    /// another form.
     void addIfReferenced(Note note) {
         if (scene.refersTo(note.meaning())) {
             addAnyway(note);
         }
     }
 
-    /// Adds a note that gets a place only after all others, because another sign says the same.
+    /// Adds a note without marking it as referenced, so that it has no priority in the layout. For
+    /// a note that repeats another sign.
     void addIfRoom(Note note) {
         all.add(note);
     }
 
-    /// One note for each run of neighbouring cells that have the same one.
+    /// One note for each run of neighbouring cells with equal notes.
     ///
-    /// @param noteOf null for a cell without a note
+    /// @param noteOf returns null for a cell without a note
     static Stream<Note> runs(List<Cell> cells, Function<Cell, @Nullable Note> noteOf) {
         return CellRun.of(cells, noteOf).stream()
                 .map(run -> run.value().over(run.from(), run.to()));

@@ -23,7 +23,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// What became of a client's requests: their answer, a missing right, or a fault.
+/// Creates the notes on the outcome of a client's requests: their answer, a missing permission, or
+/// a fault that blocks them.
 final class ObstacleRule {
     private ObstacleRule() {}
 
@@ -35,7 +36,7 @@ final class ObstacleRule {
             SignMeaning meaning = SignMeaning.of(Sign.REFUSED, Colour.DANGER_TEXT, subject);
             String whole = say(denial.message());
             List<String> forms = new ArrayList<>(briefly(denial));
-            // A lesson's sentence says the rest.
+            // In a lesson, the sentence gives the full message.
             if (!scene.options().isLesson()) {
                 forms.addFirst(whole);
             }
@@ -76,7 +77,7 @@ final class ObstacleRule {
         };
     }
 
-    /// @param add takes the notes that need no reference
+    /// @param add receives the notes that are shown even without a reference
     private static void exchange(Exchange last, Consumer<Note> add, Notes notes) {
         StageOptions options = notes.scene().options();
         Sign barrier = last.kind() == Exchange.Kind.THROTTLED ? Sign.THROTTLED : Sign.BARRIER;
@@ -89,7 +90,7 @@ final class ObstacleRule {
                             Look.FILLED_PILL,
                             last.barrier(options)));
         }
-        // An answer that does not arrive is no news to the producer.
+        // The producer never sees a blocked answer, so show it only if a text refers to it.
         if (!last.answer(options).isEmpty()) {
             Note answer =
                     note(
@@ -115,7 +116,7 @@ final class ObstacleRule {
         }
     }
 
-    /// The short form ends before the reason.
+    /// The note's short form is the text before the colon, without the reason.
     private static Note note(Exchange exchange, Sign sign, Colour colour, Look look, String text) {
         return Note.of(
                 exchange.id(sign.word()),
@@ -139,7 +140,7 @@ final class ObstacleRule {
         if (cuts > 0 && cuts == scene.brokers().size()) {
             forms = new String[] {say("no connection"), say("cut off")};
         } else if (cuts > 0) {
-            // A broker that is cut off from everybody has the mark itself.
+            // A broker that is cut off from all others has its own mark.
             about.removeIf(each ->
                     each instanceof Subject.OfNode(int id)
                             && scene.snapshot().isCutOff(id)

@@ -33,10 +33,10 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// How far a consumer group has come in a leader's log. Each method gives one mark, or nothing if
-/// it is not true or not worth saying.
+/// Creates the notes on a consumer group's progress in a leader's log. Each method returns one
+/// note, or empty if the note does not apply or is not worth showing.
 public record ProgressRule(StageScene scene, LogRow row, ReadCells readings) {
-    /// @param cells those that are shown, without truncated ones
+    /// @param cells the visible cells, without truncated records
     public static ProgressRule of(
             StageScene scene,
             RecordContents contents,
@@ -93,7 +93,8 @@ public record ProgressRule(StageScene scene, LogRow row, ReadCells readings) {
         return scene.refersTo(sign) && scene.refersTo(meaning(sign));
     }
 
-    /// Whether the step is about this group, or about none.
+    /// Whether the step is about this group or about no group, or refers to one of this group's
+    /// progress signs.
     private boolean matters() {
         return !scene.isAboutOtherGroups(progress().group(), id())
                 || Sign.with(SignTrait.SAYS_PROGRESS).anyMatch(this::isReferenced);
@@ -107,7 +108,8 @@ public record ProgressRule(StageScene scene, LogRow row, ReadCells readings) {
                 forms.toArray(String[]::new));
     }
 
-    /// Its id stays the same when another broker leads.
+    /// Creates a note at an offset. Its id has no broker, so it stays the same after a leader
+    /// change.
     private Note atOffset(String what, Sign sign, long offset, List<String> forms) {
         Note note =
                 scene.note(
@@ -122,8 +124,8 @@ public record ProgressRule(StageScene scene, LogRow row, ReadCells readings) {
         return progress().flagOffset(scene.snapshot(), id());
     }
 
-    /// Beside transactions "committed" has a second meaning. There a flag waits until a text refers
-    /// to it.
+    /// Whether the committed offset's flag may be shown. With transactions, "committed" has a
+    /// second meaning, so a step with references must refer to the flag.
     private boolean hasFlag() {
         return scene.shows(Sign.COMMITTED)
                 && (scene.snapshot().transactions().isEmpty()
@@ -159,7 +161,8 @@ public record ProgressRule(StageScene scene, LogRow row, ReadCells readings) {
                         .withTip(whole));
     }
 
-    /// The flag where the position at the same offset has no room of its own.
+    /// A variant of the flag's note that also names the position, for when the position mark at the
+    /// same offset does not fit.
     public Note standingForPosition(Note flag) {
         List<String> forms = new ArrayList<>(flag.forms());
         forms.addFirst(
@@ -170,7 +173,8 @@ public record ProgressRule(StageScene scene, LogRow row, ReadCells readings) {
                 .withTip(flag.tip());
     }
 
-    /// The text with what follows from it, where the other signs do not show that.
+    /// Appends the consequence of the committed offset (next record to read, or the lag), if no
+    /// other sign shows it.
     private String explained(String text) {
         if (!progress().hasOwner()) {
             return say("%s = next to read", text);
@@ -182,8 +186,9 @@ public record ProgressRule(StageScene scene, LogRow row, ReadCells readings) {
                 : text;
     }
 
-    /// Without an owner nobody reads next, and the flag says where the next owner starts. In free
-    /// play, the ticks and the flag of many logs say enough.
+    /// The note at the offset that the group reads next. A partition without an owner needs none,
+    /// because the flag shows where the next owner starts. Free play with several logs shows only
+    /// ticks and flags.
     public Optional<Note> position() {
         long next = readings.next();
         // The mark would point at one of the answers to an open question.
@@ -213,7 +218,8 @@ public record ProgressRule(StageScene scene, LogRow row, ReadCells readings) {
         return Optional.of(atOffset("reads", Sign.POSITION, next, forms).withTip(forms.getFirst()));
     }
 
-    /// An earlier takeover would contradict a step about a rebalance, a gap or another group.
+    /// The note at the offset where the group resumed after a break. It is omitted where an earlier
+    /// takeover would contradict a step about a rebalance, a gap or another group.
     public Optional<Note> continued() {
         boolean isWanted =
                 scene.refersTo(Sign.CONTINUED)
@@ -234,7 +240,7 @@ public record ProgressRule(StageScene scene, LogRow row, ReadCells readings) {
                                 .before(it.offset()));
     }
 
-    /// Stands for the ticks at the records that the group has read.
+    /// The note that represents the ticks at the records that the group has read.
     public Optional<Note> read() {
         boolean isWanted =
                 scene.refersTo(Sign.READ)
@@ -258,7 +264,7 @@ public record ProgressRule(StageScene scene, LogRow row, ReadCells readings) {
                 && (!scene.isFocused() || scene.chapterRefersTo(SignTrait.BRINGS_LAG_BRACKETS));
     }
 
-    /// The records that the group has committed, and has not read.
+    /// The bracket at the records that the group has committed, but has not read.
     public Optional<Note> notDone() {
         // During a question the student draws this conclusion, from the flag and the ticks.
         boolean isAsked = options().answers().isOpen() && !isReferenced(Sign.UNREAD);
@@ -276,8 +282,9 @@ public record ProgressRule(StageScene scene, LogRow row, ReadCells readings) {
                 List.of(say("%s committed, but not done", count), say("%s not done", count)));
     }
 
-    /// The records that the group has neither read nor committed. They wait for a closed group also
-    /// in a lesson that has no word for it yet. Free play shows the lag instead, as its cards do.
+    /// The bracket at the records that the group has neither read nor committed. A group without an
+    /// owner gets it even before the lesson has introduced lag. Free play shows the lag instead, as
+    /// its cards do.
     public Optional<Note> waiting() {
         long committed = progress().committed();
         long unread = Math.max(readings.next(), committed);
@@ -328,7 +335,8 @@ public record ProgressRule(StageScene scene, LogRow row, ReadCells readings) {
                 forms);
     }
 
-    /// A broker does not see what a program from outside has processed.
+    /// Whether external clients read the partition. A broker cannot see which records they have
+    /// processed.
     private boolean isReadOutside() {
         return scene.snapshot().isWatched()
                 || (progress().hasOwner()
@@ -336,15 +344,16 @@ public record ProgressRule(StageScene scene, LogRow row, ReadCells readings) {
                                 .anyMatch(each -> each.isHere() && !each.inApp()));
     }
 
-    /// Outside the row it is unknown which records compaction has removed.
+    /// Whether the records from an offset on can be counted. Outside the visible cells, it is
+    /// unknown which records compaction has removed.
     private boolean canCountFrom(long offset) {
         long first = Math.max(offset, row.log().logStartOffset());
         return first >= row.log().compactedTo()
                 || readings.cells().stream().anyMatch(cell -> cell.offset() <= first);
     }
 
-    /// The deleted records from an offset on, which Kafka's lag includes. Outside the row only
-    /// those before the log start offset are known.
+    /// The number of deleted records from an offset on, which Kafka's lag includes. Outside the
+    /// visible cells, only the records before the log start offset are known to be deleted.
     private long deletedFrom(long from) {
         List<Cell> cells = readings.cells();
         return cells.isEmpty() || cells.getFirst().offset() > from
@@ -355,7 +364,8 @@ public record ProgressRule(StageScene scene, LogRow row, ReadCells readings) {
                         .count();
     }
 
-    /// Whether the texts refer to the lag of a log, and to the end from which it is computed.
+    /// Whether the texts refer both to the lag in a log and to the high watermark from which it is
+    /// computed.
     public static boolean explainsLag(StageScene scene, Subject replica) {
         return scene.refersTo(SignMeaning.of(Sign.LAG, Colour.TEXT, replica))
                 && scene.refersTo(SignMeaning.of(Sign.HIGH_WATERMARK, Colour.TEXT, replica));
@@ -375,7 +385,8 @@ public record ProgressRule(StageScene scene, LogRow row, ReadCells readings) {
                                 .along(cells.getFirst().offset(), cells.getLast().offset() + 1));
     }
 
-    /// The records between two offsets. Outside the row each offset counts as one.
+    /// The formatted number of records for the group between two offsets. Outside the visible
+    /// cells, each offset counts as one record.
     private String count(long from, long to) {
         long first = Math.max(from, row.log().logStartOffset());
         long end = Math.min(to, row.log().logEndOffset());
@@ -395,7 +406,7 @@ public record ProgressRule(StageScene scene, LogRow row, ReadCells readings) {
                 .reduce((_, next) -> next);
     }
 
-    /// Where the committed offset was before a reset.
+    /// The note at the committed offset before a reset; empty unless a text refers to it.
     public Optional<Note> reset() {
         return rewind().map(it ->
                         note(
@@ -409,7 +420,8 @@ public record ProgressRule(StageScene scene, LogRow row, ReadCells readings) {
                 .filter(Note::isReferenced);
     }
 
-    /// The time to which the step has reset the group. The brokers learn only the offset.
+    /// The note with the time to which the step has reset the group. The time comes from the step's
+    /// action, because the brokers learn only the offset.
     public Optional<Note> resetTime() {
         for (Action action : options().actions()) {
             if (action instanceof Action.SetOffsets(var offsets)
@@ -428,7 +440,8 @@ public record ProgressRule(StageScene scene, LogRow row, ReadCells readings) {
         return Optional.empty();
     }
 
-    /// Whether the flag is at the first record from a time on. It may be from another reset.
+    /// Whether the committed offset is at the first record from the given time on. If not, another
+    /// reset may have set it.
     private boolean isFirstFrom(long timeMs) {
         return readings.cells().stream()
                 .flatMap(cell -> Stream.ofNullable(cell.record()))

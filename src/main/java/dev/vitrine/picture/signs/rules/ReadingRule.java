@@ -38,13 +38,13 @@ import java.util.Objects;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/// What went wrong when a group read a record: it failed on it, skipped it, missed it, or read it
-/// twice.
+/// Creates the notes on records that a group failed on, skipped, missed, or read twice.
 final class ReadingRule implements SignRule {
-    /// The most records that are compared, from the end of a dead-letter topic.
+    /// The maximum number of records at the end of a dead-letter partition that are searched for a
+    /// copy.
     private static final int COPIES_MAX = 20;
 
-    /// A longer value is not quoted in a note.
+    /// The maximum length of a value that a note quotes.
     private static final int QUOTED_MAX = 28;
 
     @Override
@@ -96,9 +96,10 @@ final class ReadingRule implements SignRule {
         }
     }
 
-    /// Says at the last record of a dead-letter topic where its original is.
+    /// Adds a note at the last record of a dead-letter topic that names the original's partition
+    /// and offset.
     ///
-    /// @return whether that is known
+    /// @return whether the original is known
     private static boolean origin(ShownReplica replica, Notes notes) {
         StageScene scene = notes.scene();
         RecordRow copy = replica.cells().isEmpty() ? null : replica.cells().getLast().record();
@@ -139,7 +140,7 @@ final class ReadingRule implements SignRule {
         if (notes.scene().refersTo(progress.meaning(Sign.START, Colour.TEXT, replica.subject()))) {
             began(replica, group, notes);
         }
-        // Where records wait, the bracket at them says it.
+        // If records are waiting, their bracket already shows that nobody reads.
         if (!progress.hasOwner()
                 && Math.max(0, progress.committed()) >= replica.partition().logEnd()) {
             notes.addIfReferenced(
@@ -180,7 +181,8 @@ final class ReadingRule implements SignRule {
         }
     }
 
-    /// A partition with records, or the first one of an empty topic.
+    /// Whether the partition gets the topic's note: it has records, or is the first partition of an
+    /// empty topic.
     private static boolean standsForTopic(ShownReplica replica, Notes notes) {
         return replica.partition().logEnd() > 0
                 || (replica.id().partition() == 0
@@ -241,7 +243,7 @@ final class ReadingRule implements SignRule {
                 : null;
     }
 
-    /// At the record on which the consumers failed, after which no other one has started.
+    /// Marks the record on which the group's most recently started consumers failed.
     private static void failure(ShownReplica replica, ReadCells readings, Notes notes) {
         GroupProgress progress = readings.progress();
         List<ClientView> failed =
@@ -269,7 +271,8 @@ final class ReadingRule implements SignRule {
                                         .over(cell.offset(), cell.offset() + 1)));
     }
 
-    /// The words share their line, so they are long only while a text refers to them.
+    /// The alternative texts for a failure. The label shares its line, so it is only "failed" if
+    /// the step refers only to other signs.
     private static String[] failures(List<ClientView> failed, Cell cell, StageScene scene) {
         int consumers = failed.size();
         if (scene.isFocused() && !scene.refersTo(Sign.FAILURE)) {
@@ -402,7 +405,8 @@ final class ReadingRule implements SignRule {
                 : key;
     }
 
-    /// Only for a group's only consumer while it runs, and if an earlier run has left no reads.
+    /// Marks where a consumer began to read. Only for a group's single, running consumer, and only
+    /// if the reads include none of an earlier run.
     private static void began(ShownReplica replica, ReadCells group, Notes notes) {
         GroupProgress progress = group.progress();
         List<Read> reads = progress.reads();

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/// What the records of a log are: their values and transactions, duplicates, and their order.
+/// Creates the notes on the records of a log: their values, transactions, duplicates and order.
 final class RecordRule implements SignRule {
     @Override
     public void ofReplica(ShownReplica replica, Notes notes) {
@@ -52,8 +52,8 @@ final class RecordRule implements SignRule {
         }
     }
 
-    /// Frames the records that a text picks out of a log: on the broker that it names, or else on
-    /// the leader.
+    /// Frames the records that a text refers to: on the broker that the text names, or else on the
+    /// leader.
     private static void named(ShownReplica replica, Notes notes) {
         Note frame =
                 replica.note(
@@ -64,7 +64,7 @@ final class RecordRule implements SignRule {
         // A text may also mean the records of a follower, or of a former leader.
         List<Cell> cells = replica.all().stream().filter(cell -> cell.ghost() == null).toList();
         List<Reference> all = notes.scene().options().references();
-        // An explanation takes the place of the sentence before it.
+        // An explanation of a result replaces the sentence before it, so only its references count.
         boolean isResult = all.stream().anyMatch(Reference::isResult);
         for (Reference each : all) {
             Range offsets = each.offsets();
@@ -90,7 +90,8 @@ final class RecordRule implements SignRule {
             ShownReplica replica, Cell cell, List<Cell> cells, Notes notes) {
         StageScene scene = notes.scene();
         Note word = scene.allows(Sign.TRANSACTION) ? ofTransaction(replica, cell.part()) : null;
-        // Committed records and markers are the usual thing, so their words wait for a text.
+        // Committed records and markers are the normal case, so label them only if a text refers to
+        // them.
         if (word != null && (cell.part().isWithheld() || scene.refersTo(word.meaning()))) {
             return word.withTip(cell.part().text());
         }
@@ -99,10 +100,11 @@ final class RecordRule implements SignRule {
             return null;
         }
         if (scene.shows(SignMeaning.of(Sign.OVERTAKEN, Colour.TEXT, replica.subject()))) {
-            // The word for duplicates would take the room of these.
+            // Skip the label for duplicates, which would take the space of the labels for the
+            // order.
             return overtaken(replica, cell, id, cells);
         }
-        // An audit also finds the copies that the row does not show, but it comes later.
+        // An audit also finds copies outside the visible cells, but its result arrives later.
         RecordFate fate = notes.contents().fate(id);
         long copies =
                 Math.max(
@@ -120,8 +122,8 @@ final class RecordRule implements SignRule {
                             copies == 2 ? say("twice") : say("%s times", copies))
                     .withTip(text);
         }
-        // A pipeline that repeats its work writes a new record with the same content. Equal
-        // records can also be intended, so the word waits for a text.
+        // A pipeline that repeats its work writes a new record with the same content. Equal records
+        // can also be intended, so label them only if a text refers to them.
         return scene.shows(Sign.REPEATED, replica.id(), cell.offset())
                         && cells.stream().anyMatch(other -> repeats(cell, other))
                 ? replica.note(Sign.REPEATED, Colour.WARNING_TEXT, Look.BAR, say("duplicate"))
@@ -162,7 +164,8 @@ final class RecordRule implements SignRule {
         };
     }
 
-    /// For a record that has changed places with another one of its producer.
+    /// The note for a record that is stored out of order with another record of its producer;
+    /// otherwise null.
     private static @Nullable Note overtaken(
             ShownReplica replica, Cell cell, RecordId id, List<Cell> cells) {
         for (Cell other : cells) {

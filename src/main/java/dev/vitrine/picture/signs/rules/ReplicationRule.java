@@ -20,12 +20,14 @@ import dev.vitrine.picture.signs.Note.Look;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// How far the followers have copied, and what that means for the records.
+/// Creates the notes on the progress of followers, on which records are readable, and on the
+/// replica list.
 final class ReplicationRule implements SignRule {
-    /// From so many stopped replicas on, their broker has one mark for all.
+    /// The number of stopped replicas from which their broker gets one mark for all of them.
     private static final int STOPPED_MANY = 3;
 
-    /// The replicas of a broker that copy nothing, if they are many and no text names one of them.
+    /// The broker's replicas that have stopped copying and share one mark. Empty if there are only
+    /// a few, or if a text refers to a single log.
     private static List<Subject> stoppedTogether(StageScene scene, int node) {
         if (scene.snapshot().diagnostics().obstacles().linkFaults().isEmpty()) {
             return List.of();

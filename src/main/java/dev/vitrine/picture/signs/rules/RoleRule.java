@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Who leads, who follows, and who is in sync.
+/// Creates the notes on a partition's leader, followers and in-sync replicas.
 public record RoleRule(Replication replication) {
     private StageScene scene() {
         return replication.scene();
@@ -47,8 +47,8 @@ public record RoleRule(Replication replication) {
                 say(isAlone ? "no leader" : "follower"));
     }
 
-    /// The colours of the cells tell the roles. A lesson has words for a leader that has followers,
-    /// and for what its chapter refers to.
+    /// Whether the replica's role gets a label, in addition to the colour of its cells. A lesson
+    /// labels a leader that has followers, and the roles that its chapter refers to.
     public boolean hasWord(NodeView node) {
         PartitionView partition = replication.partition();
         if (partition.leader() == node.id()) {
@@ -62,8 +62,8 @@ public record RoleRule(Replication replication) {
                         || (node.isUp() && scene().chapterRefersTo(SignTrait.BRINGS_FOLLOWERS)));
     }
 
-    /// The role where it is news: of the leader, of a follower that is out of sync, or as a text
-    /// refers to it.
+    /// The role's note if it is worth showing: for the leader, a stale leader, a follower that is
+    /// out of sync, or a role that a text refers to.
     public Optional<Note> news(NodeView node) {
         Note role = role(node);
         PartitionView partition = replication.partition();
@@ -103,7 +103,8 @@ public record RoleRule(Replication replication) {
         return Optional.of(role).filter(_ -> node.isUp() && role.isReferenced());
     }
 
-    /// The ISR in a few words. A full one gets words only while a text refers to it.
+    /// The note on the partition's ISR, or on its missing leader. A full ISR usually gets a note
+    /// only while a text refers to it.
     public List<Note> ofPartition() {
         PartitionView partition = replication.partition();
         if (partition.isOffline()) {
@@ -148,12 +149,12 @@ public record RoleRule(Replication replication) {
         if (scene().snapshot().isInDoubt()) {
             return new String[] {say("ISR not certain"), "?"};
         }
-        // Without a majority, nobody can take a dead broker out of the ISR.
+        // Without a majority of controllers, a dead broker cannot be removed from the ISR.
         if (scene().lacksMajority() && !scene().options().isLesson()) {
             return new String[] {say("ISR out of date"), say("outdated"), "?"};
         }
         String brief = inSync + "/" + all;
-        // The minimum matters once the next failure can stop the writing.
+        // The minimum matters once the next failure can stop writes.
         int minimum = replication.explainsMinimum() ? replication.minimum() : 1;
         return minimum > 1 && (isReferenced || inSync <= minimum)
                 ? new String[] {

@@ -24,7 +24,7 @@ import java.util.List;
 /// A replica as the stage shows it, for a [SignRule].
 ///
 /// @param row null if no records are shown
-/// @param all the cells that are shown, with truncated ones
+/// @param all the visible cells, including truncated records
 record ShownReplica(Replication replication, int node, @Nullable LogRow row, List<Cell> all) {
     PartitionView partition() {
         return replication.partition();
@@ -34,7 +34,7 @@ record ShownReplica(Replication replication, int node, @Nullable LogRow row, Lis
         return partition().id();
     }
 
-    /// Null if the broker has none yet.
+    /// Null if the broker has no log for the partition yet.
     @Nullable ReplicaView log() {
         return partition().log(node);
     }
@@ -47,8 +47,8 @@ record ShownReplica(Replication replication, int node, @Nullable LogRow row, Lis
         return partition().leader() == node;
     }
 
-    /// Whether notes about the whole partition stand here: at the leader, or else at the preferred
-    /// one.
+    /// Whether notes about the whole partition go to this replica: the leader, or the preferred
+    /// leader if the partition is offline.
     boolean standsForPartition() {
         return node
                 == (partition().isOffline() ? partition().preferredLeader() : partition().leader());
@@ -58,7 +58,7 @@ record ShownReplica(Replication replication, int node, @Nullable LogRow row, Lis
         return replication.replica(node);
     }
 
-    /// The cells that readers get: those of the leader, without truncated ones.
+    /// The visible cells that consumers can fetch, without truncated records. Empty on a follower.
     List<Cell> cells() {
         return isLeader() ? all.stream().filter(cell -> cell.ghost() == null).toList() : List.of();
     }
@@ -68,17 +68,17 @@ record ShownReplica(Replication replication, int node, @Nullable LogRow row, Lis
         return note(sign.word(), SignMeaning.of(sign, colour, subject()), look, forms);
     }
 
-    /// @param what begins the id
+    /// @param what the prefix of the note's id
     Note note(String what, SignMeaning meaning, Look look, String... forms) {
         return Note.of(what + "-" + id() + "@" + node, look, meaning, forms);
     }
 
-    /// What each group that matters in the step has done with the cells.
+    /// The reads of these cells, for each group that matters in the step.
     List<ReadCells> readings(RecordContents contents) {
         return groupsOfStep().stream().map(group -> readings(group, contents)).toList();
     }
 
-    /// Those of [#groups] that matter in the step.
+    /// The subset of [#groups] that matters in the step.
     List<GroupView> groupsOfStep() {
         return groups().stream()
                 .filter(group -> !replication.scene().isAboutOtherGroups(group, id()))

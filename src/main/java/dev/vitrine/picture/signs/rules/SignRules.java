@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
-/// Asks all rules for their notes. The most important ones come first.
+/// Collects the notes of all rules, the most important first.
 public record SignRules(StageScene scene, RecordContents contents) {
     private static final List<SignRule> ALL =
             List.of(
@@ -37,7 +37,7 @@ public record SignRules(StageScene scene, RecordContents contents) {
                     new CoordinatorRule());
 
     /// @param row null if no records are shown
-    /// @param cells those that are shown
+    /// @param cells the visible cells
     public List<Note> ofReplica(
             PartitionView partition, int node, @Nullable LogRow row, List<Cell> cells) {
         ShownReplica replica =
@@ -53,7 +53,8 @@ public record SignRules(StageScene scene, RecordContents contents) {
         return ask((rule, notes) -> rule.ofClient(client, notes));
     }
 
-    /// What became of a client's requests. A frame with lanes shows that on them.
+    /// The notes on the outcome of a client's requests. A layout with lanes shows the outcome on
+    /// the lanes instead.
     public List<Note> ofRequests(ClientView client) {
         Notes notes = new Notes(scene, contents);
         ObstacleRule.all(client, notes);
@@ -64,7 +65,8 @@ public record SignRules(StageScene scene, RecordContents contents) {
         return Stream.concat(ofClient(client).stream(), ofRequests(client).stream()).toList();
     }
 
-    /// Those of [#ofRequests] that a text refers to, and that are not among some elements.
+    /// The notes of [#ofRequests] that a text refers to, and whose sign is not among the drawn
+    /// elements yet.
     public List<Note> besideLanes(ClientView client, List<DrawnElement> drawn) {
         Subject subject = new Subject.OfClient(client.name());
         return ofRequests(client).stream()

@@ -17,8 +17,9 @@ import dev.vitrine.picture.signs.Note.Look;
 
 import java.util.List;
 
-/// Where a topic comes from, what it lacks, and how its records are spread. That would be true in
-/// many steps, so each note waits for a text.
+/// Creates the notes on how a topic was created, on its missing readers or replicas, and on how its
+/// records are spread. These facts hold in many steps, so each note appears only if a text refers
+/// to it.
 final class TopicRule implements SignRule {
     @Override
     public void ofReplica(ShownReplica replica, Notes notes) {
@@ -35,7 +36,7 @@ final class TopicRule implements SignRule {
         long own = replica.partition().logEnd();
         long all = topic.partitions().stream().mapToLong(PartitionView::logEnd).sum();
         if (all > 0) {
-            // It got clearly more records than all others together.
+            // A hot partition has clearly more records than all other partitions together.
             boolean isHot = topic.partitions().size() > 1 && own > all - own + 1;
             notes.add(
                     replica.note(
@@ -46,7 +47,8 @@ final class TopicRule implements SignRule {
                             say("%s of %s", own, all),
                             own + "/" + all));
         }
-        // Partitions are added at the end, so an empty one before records is an old one.
+        // Partitions are added at the end, so an empty partition before one with records is not
+        // new.
         if (topic.partitions().stream()
                 .skip(replica.id().partition())
                 .allMatch(each -> each.logEnd() == 0)) {

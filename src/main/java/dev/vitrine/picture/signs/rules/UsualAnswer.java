@@ -20,8 +20,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// The answer of a request that took the usual way: "stored", "no answer yet", or with acks=0
-/// "wants no answer". A producer with a rate has none, because it would flicker.
+/// Creates the note on a produce request that met no obstacle: "stored", "no answer yet", or with
+/// acks=0 "wants no answer". A producer with a rate gets no such note, because it would flicker.
 public final class UsualAnswer {
     private UsualAnswer() {}
 
@@ -77,7 +77,8 @@ public final class UsualAnswer {
                                 && !scene.isOnItsWay(producer.name()));
     }
 
-    /// Beside too few in-sync replicas an old "stored" would look like the answer of now.
+    /// Whether too few replicas are in sync for the producer's next write. An old "stored" would
+    /// then look like the current answer.
     private static boolean wouldBeRefused(StageScene scene, ClientView producer) {
         return !"1".equals(producer.settings().get("acks"))
                 && scene.partitions().stream()
@@ -85,7 +86,7 @@ public final class UsualAnswer {
                         .anyMatch(each -> new Replication(scene, each).hasTooFew());
     }
 
-    /// The line goes to the leader, so it must not show the answer of another broker.
+    /// The wire leads to the current leader, so it must not show the answer of another broker.
     private static boolean stillLeads(StageScene scene, int node, TopicPartition id) {
         PartitionView partition = scene.snapshot().partition(id.topic(), id.partition());
         return partition != null && partition.leader() == node;

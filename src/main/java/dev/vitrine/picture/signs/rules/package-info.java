@@ -1,4 +1,4 @@
-/// What is true and worth saying about a replica, a broker or a client. A [SignRule] returns notes
-/// without pixels, so the grid, the cards and the topics share it. [SignRules] lists the rules. The
-/// placer of `picture.signs` finds the places.
+/// The rules that decide which notes a replica, a broker or a client gets. A [SignRule] returns
+/// notes without positions, so all three layouts share it. [SignRules] lists the rules. The placer
+/// of `picture.signs` positions the notes.
 package dev.vitrine.picture.signs.rules;
