@@ -10,7 +10,7 @@ import javafx.beans.property.BooleanProperty;
 import java.nio.file.Path;
 import java.util.List;
 
-/// Gives *Auto* the parts of the window around the lesson.
+/// Gives *Auto* access to the parts of the window around the lesson.
 record AutoRoom(
         LessonLayout layout,
         CourseSwitch course,

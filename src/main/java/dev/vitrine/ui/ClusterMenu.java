@@ -28,7 +28,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// The menu *My cluster*, as `cluster-menu.fxml` lists it.
+/// The controller of the menu *My cluster*, which `cluster-menu.fxml` defines.
 @SuppressWarnings("NullAway.Init")
 final class ClusterMenu {
     @FXML private Menu all;
@@ -69,7 +69,7 @@ final class ClusterMenu {
         puzzles.getItems().setAll(found.stream().map(this::itemOf).toList());
     }
 
-    /// It has the goal, because the titles repeat the name of the menu.
+    /// The item shows the puzzle's goal, because the puzzles' titles repeat the name of the menu.
     private MenuItem itemOf(Catalogue.Entry puzzle) {
         MenuItem item = new MenuItem((puzzle.progress().done() ? "✓ " : "") + puzzle.summary());
         item.setMnemonicParsing(false);
@@ -93,7 +93,9 @@ final class ClusterMenu {
                 });
     }
 
-    /// @param ofRun the last items
+    /// Moves the menu's items into the top bar's button.
+    ///
+    /// @param ofRun the items about the current run, which go last
     void fill(TopBar bar, List<MenuItem> ofRun, CurrentSession current, Consumer<Node> watching) {
         watch.setOnAction(_ -> watching.accept(bar.clusterMenu()));
         MenuButton button = bar.clusterMenu();

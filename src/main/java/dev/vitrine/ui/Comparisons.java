@@ -8,8 +8,8 @@ import dev.vitrine.ui.model.LessonModel;
 
 import org.jspecify.annotations.Nullable;
 
-/// Opens the sheet that measures the shown lesson. The sheet keeps its runs and charts until it is
-/// opened for another lesson.
+/// Opens the sheet that varies a setting of the shown lesson and measures the results. The sheet
+/// keeps its runs and charts until it is opened for another lesson.
 final class Comparisons implements AutoCloseable {
     private final LessonModel model;
     private final Overlays overlays;
@@ -29,7 +29,8 @@ final class Comparisons implements AutoCloseable {
         });
     }
 
-    /// The runs of a challenge or a diagnosis would tell its solution. A lecture takes all keys.
+    /// Whether the sheet is available. For a challenge or a diagnosis, the runs would reveal the
+    /// solution. A lecture intercepts all keys.
     boolean isOffered() {
         Lesson lesson = model.lessonProperty().get();
         return lesson != null

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/// Runs what the page of the course requests.
+/// Implements the actions of the course page.
 record CourseActions(
         Lessons lessons,
         LessonList list,
@@ -74,7 +74,8 @@ record CourseActions(
         switchTo(list.library().withoutCourse());
     }
 
-    /// Ends the current lesson or exercise, because it belongs to the course before.
+    /// Switches the course. Ends the current lesson or exercise first, because it belongs to the
+    /// previous course.
     private void switchTo(LessonLibrary other) {
         if (freePlay.modes().current() instanceof Mode.Welcome) {
             list.setCourse(other);

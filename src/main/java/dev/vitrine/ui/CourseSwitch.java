@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.function.Supplier;
 
-/// Shows the page of the course in place of both layouts. The page is created when it is first
-/// shown. On the JavaFX thread.
+/// Shows the course page instead of the lesson view and the panels. The page is created when it is
+/// first shown. On the JavaFX thread.
 final class CourseSwitch {
     private final WindowRegions regions;
     private final LessonLayout layout;
@@ -18,7 +18,7 @@ final class CourseSwitch {
     private final Supplier<CoursePage> create;
     private @Nullable CoursePage page;
 
-    /// @param stage of the layout with all panels; gets the focus after the page
+    /// @param stage the stage of the layout with all panels; gets the focus when the page closes
     CourseSwitch(
             WindowRegions regions, LessonLayout layout, Node stage, Supplier<CoursePage> create) {
         this.regions = regions;
@@ -46,7 +46,7 @@ final class CourseSwitch {
         }
     }
 
-    /// @return whether it was shown
+    /// @return whether the page was shown
     boolean hide() {
         if (!isShown()) {
             return false;

@@ -22,8 +22,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/// Opens the editor, and leads from there to the lesson or to free play, and back. On the JavaFX
-/// thread.
+/// Opens the lesson editor, and switches between the editor and playing the lesson or recording
+/// more steps. On the JavaFX thread.
 final class EditorSwitch implements EditorPage.Actions, UnsavedWork.Source {
     private final FullPage.Parts parts;
     private final FullPage place;
@@ -33,13 +33,14 @@ final class EditorSwitch implements EditorPage.Actions, UnsavedWork.Source {
     private final UnsavedNotice unsaved;
     private Appearance.@Nullable Style style;
 
-    /// It stays while its lesson is played, so that changes can still be undone. Null for none.
+    /// The editor's page; null for none. It is kept while its lesson is played, so that changes can
+    /// still be undone.
     private @Nullable EditorPage page;
 
-    /// Its lesson as the course has it.
+    /// The version of the edited lesson that the course lists.
     private @Nullable Lesson listed;
 
-    /// What the button back to the editor does while more steps are recorded; otherwise null.
+    /// The action of the button back to the editor while more steps are recorded; otherwise null.
     private @Nullable Runnable back;
 
     EditorSwitch(
@@ -76,7 +77,7 @@ final class EditorSwitch implements EditorPage.Actions, UnsavedWork.Source {
         }
     }
 
-    /// Reads the file, also if the editor has it already. The new page replaces the old one.
+    /// Reads the file, even if it is open already, and replaces the editor's page.
     void openNew(Path file) {
         unsaved.askBeforeLosing(
                 new UnsavedWork(List.of(this)), () -> parts.modes().askBeforeEnd(() -> read(file)));
@@ -85,7 +86,8 @@ final class EditorSwitch implements EditorPage.Actions, UnsavedWork.Source {
     private void read(Path file) {
         try {
             EditedFile read = new EditedFile(file);
-            // A message would cover the fields. The page says that its file is saved.
+            // Clear the notification, which would cover the fields. The page itself says that its
+            // file is saved.
             notifications.begin("");
             close();
             EditorPage created = new EditorPage(read, this, sharing);
@@ -102,7 +104,7 @@ final class EditorSwitch implements EditorPage.Actions, UnsavedWork.Source {
         parts.modes().enterNow(new Mode.Editor(file), () -> {});
     }
 
-    /// Begins the mode of the editor.
+    /// Shows the editor's page when the editor mode begins.
     void show() {
         EditorPage shown = Objects.requireNonNull(page);
         var _ = place.show(shown);
@@ -144,7 +146,8 @@ final class EditorSwitch implements EditorPage.Actions, UnsavedWork.Source {
                         });
     }
 
-    /// Trying the new steps takes a while, and the user may have left the editor meanwhile.
+    /// Appends the recorded steps to the edited lesson. Trying them takes a while, so the user may
+    /// have left the editor meanwhile.
     @SuppressWarnings("ReferenceEquality") // A page has no value to compare.
     private void addSteps(EditorPage edited, Lesson lesson, Lesson longer) {
         if (edited != page) {
@@ -168,7 +171,7 @@ final class EditorSwitch implements EditorPage.Actions, UnsavedWork.Source {
         return now != null;
     }
 
-    /// Ends the mode of the editor.
+    /// Hides the editor's page when the editor mode ends.
     void leave() {
         back = null;
         place.hide();
@@ -205,7 +208,8 @@ final class EditorSwitch implements EditorPage.Actions, UnsavedWork.Source {
         return folder -> List.of(EditedFile.writeCopy(document, folder));
     }
 
-    /// A new list replaces the cards, and closes their menus.
+    /// Reloads the lesson list only if the lesson has changed, because a reload replaces the cards
+    /// and closes their menus.
     private void listIfChanged() {
         if (page != null && !page.lesson().equals(listed)) {
             listed = page.lesson();

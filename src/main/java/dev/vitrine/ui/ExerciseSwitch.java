@@ -53,8 +53,8 @@ final class ExerciseSwitch implements ExercisePage.Actions {
         }
     }
 
-    /// Begins the mode of an exercise, and ends the window's cluster. Nothing runs until the
-    /// student says so.
+    /// Shows the exercise's page, and ends the window's cluster. No test runs until the student
+    /// starts it.
     void open(Path file, Lesson lesson) {
         ExercisePage.Source source = new ExercisePage.Source(lesson, file, parts.list().name(file));
         ExercisePage page = new ExercisePage(source, this, preferences, files, commands);
@@ -95,7 +95,8 @@ final class ExerciseSwitch implements ExercisePage.Actions {
         parts.course().show();
     }
 
-    /// The panels get a copy of the shown test's recording, or before the first test a new cluster.
+    /// Shows the panels with a copy of the shown test's recording, or with a new cluster before the
+    /// first test.
     @Override
     public void explore() {
         Open now = open;
@@ -142,7 +143,7 @@ final class ExerciseSwitch implements ExercisePage.Actions {
         clusterEnd.run();
     }
 
-    /// Ends the exercise. Blocks until its program is gone.
+    /// Ends the exercise. Blocks until its program has exited.
     void close() {
         Open now = open;
         if (now != null) {

@@ -28,7 +28,7 @@ final class FocusOrder {
             Node first = firstStop(scene, all.get(next));
             if (first != null) {
                 first.requestFocus();
-                // JavaFX shows only a focus that its own keys have moved.
+                // JavaFX sets `:focus-visible` only after its own keyboard traversal.
                 first.pseudoClassStateChanged(MOVED_HERE, true);
                 first.focusedProperty()
                         .addListener(

@@ -12,10 +12,10 @@ import dev.vitrine.ui.run.TimeTravel;
 import javafx.scene.Node;
 import javafx.scene.layout.StackPane;
 
-/// The place for a page that replaces the lesson view and the window's cluster. On the JavaFX
-/// thread.
+/// The container for a page, such as the editor or an exercise, that replaces the lesson view and
+/// the window's cluster. On the JavaFX thread.
 final class FullPage {
-    /// The parts of the window that the page takes turns with.
+    /// The parts of the window that such a page hides, shows or switches to.
     record Parts(
             WindowRegions regions,
             TopBar bar,
@@ -45,7 +45,9 @@ final class FullPage {
         return covered.isVisible();
     }
 
-    /// @return blocks until the window's cluster has ended; any thread may run it
+    /// Shows the page, and starts to end the window's cluster.
+    ///
+    /// @return a task that blocks until the cluster has ended; any thread may run it
     Runnable show(Node page) {
         place.getChildren().setAll(page);
         parts.course.hide();
@@ -64,7 +66,7 @@ final class FullPage {
         parts.layout.view().setVisible(parts.layout.isShown());
     }
 
-    /// Shows all panels.
+    /// Hides the page, and shows the layout with all panels.
     ///
     /// @param back the text of the button that leads back to the page
     void showPanels(String back) {

@@ -15,7 +15,8 @@ import dev.vitrine.ui.run.CurrentSession;
 import dev.vitrine.ui.run.RunIncidents;
 import dev.vitrine.ui.run.TimeTravel;
 
-/// Runs what keys request of the shown run. All methods are for the JavaFX thread.
+/// Implements the keyboard commands that act on the shown run. All methods are for the JavaFX
+/// thread.
 record KeyActions(
         WindowModel model,
         CurrentSession current,

@@ -24,10 +24,11 @@ import org.jspecify.annotations.Nullable;
 import java.util.EnumSet;
 import java.util.Set;
 
-/// The window's keys. They work everywhere except in text fields. Space presses a button that the
-/// user has moved to with keys; otherwise it goes on in the lesson, or pauses or resumes time.
+/// Handles the window's keyboard shortcuts. They work everywhere except in text fields. Space
+/// presses a button that got the focus by keyboard; otherwise Space continues the lesson, or pauses
+/// or resumes time.
 final class Keys {
-    /// What keys do to the cluster, its time and the selection.
+    /// The keyboard commands for the cluster, its time and the selection.
     interface RunActions {
         /// Kills the selected broker or client.
         void kill();
@@ -60,7 +61,7 @@ final class Keys {
         /// Pauses or resumes time.
         void togglePause();
 
-        /// Does one step while time is paused.
+        /// Advances the paused time by one step.
         void stepTime();
 
         /// Moves the shown moment by this many milliseconds.
@@ -83,11 +84,11 @@ final class Keys {
         /// Removes the selected broker or group, or stops the selected client.
         void remove();
 
-        /// Opens the menu of the selected thing.
+        /// Opens the context menu of the selected subject.
         void showOffers();
     }
 
-    /// What keys do to the panels, the sheets and the appearance.
+    /// The keyboard commands for the panels, the sheets and the appearance.
     interface WindowActions {
         /// Shows the causes of the selected item's last change.
         void why();
@@ -130,20 +131,20 @@ final class Keys {
         boolean isFormOpen();
     }
 
-    /// What keys do in a lesson.
+    /// The keyboard commands for a lesson.
     interface LessonActions {
         /// Whether the lesson view is shown. Then keys answer questions and go on in the lesson.
         boolean isLessonShown();
 
-        /// Whether the page of the course or of an exercise is shown. Then keys do nothing to what
-        /// it covers.
+        /// Whether the page of the course or of an exercise is shown. Then keys do not affect the
+        /// hidden views.
         boolean isCourseShown();
 
         void closeCourse();
 
         /// Presses the lesson's main button.
         ///
-        /// @return whether the lesson waits for it
+        /// @return whether the lesson was waiting for the button
         boolean goOnInLesson();
 
         /// Selects the n-th answer of a lesson's question, from 1.
@@ -155,20 +156,20 @@ final class Keys {
 
         void showStepAgain();
 
-        /// Shows the lesson to a class, on the full screen.
+        /// Starts a lecture: shows the lesson to a class, on the full screen.
         void lecture();
 
         /// Whether the student makes the moves of a puzzle.
         boolean isSolvingPuzzle();
 
-        /// Whether a lecture is on. It has its own keys.
+        /// Whether a lecture is running. A lecture handles the keys itself.
         boolean isLecture();
     }
 
     private static final Set<AccessibleRole> PRESSED =
             EnumSet.of(AccessibleRole.BUTTON, AccessibleRole.HYPERLINK);
 
-    /// The keys of free play that a puzzle has, too.
+    /// The keys of free play that also work in a puzzle.
     private static final Set<KeyCode> MOVES =
             EnumSet.of(
                     KeyCode.K,
@@ -262,8 +263,8 @@ final class Keys {
         };
     }
 
-    /// Space and Enter go on, unless they are meant for a control. A number field takes digits
-    /// itself.
+    /// Handles a key in the lesson view, and returns whether it did. Space and Enter continue the
+    /// lesson, unless they are meant for a control. A number field takes digits itself.
     private boolean inLesson(KeyEvent event) {
         if (window.isFormOpen()) {
             return event.getCode() == KeyCode.ESCAPE && window.closeSheet();
@@ -292,13 +293,14 @@ final class Keys {
         return event.getCode().isDigitKey();
     }
 
-    /// "5", and "Numpad 5".
+    /// The digit of a key, which ends its name: "5" or "Numpad 5".
     private static int digit(KeyEvent event) {
         String name = event.getCode().getName();
         return Character.digit(name.charAt(name.length() - 1), 10);
     }
 
-    /// The platform's shortcut key. On many keyboards plus is typed with another key.
+    /// Handles a key that is pressed with Ctrl, or Cmd on macOS. Many keyboards have plus on the
+    /// equals key.
     private boolean shortcut(KeyEvent event) {
         return switch (event.getCode()) {
             case S -> done(window::savePicture);
@@ -353,8 +355,8 @@ final class Keys {
         return lesson.answer(digit) || (digit > 0 && done(() -> run.selectBroker(digit)));
     }
 
-    /// A French keyboard types digits with Shift. Only the typed character tells them from the
-    /// symbols that other keyboards have there.
+    /// Handles a digit that is typed with Shift, as on a French keyboard. Only the typed character
+    /// distinguishes it from the symbol that other keyboards have there.
     private boolean chooseWithShift(KeyEvent typed) {
         if (!typed.isShiftDown() || !Modifiers.isPlain(typed) || window.isFormOpen()) {
             return false;
@@ -377,8 +379,8 @@ final class Keys {
         return isIn(owner, DrawingView.class) || isIn(owner, ListView.class);
     }
 
-    /// Keyboard layouts differ, so the typed character counts, not the key. A focused drawing
-    /// handles its own zoom.
+    /// Handles the shortcuts that depend on the typed character and not on the key, because
+    /// keyboard layouts differ. A focused drawing handles its own zoom.
     private void typed(KeyEvent event) {
         if (isTyping(scene.getFocusOwner()) || lesson.isLessonShown() || lesson.isCourseShown()) {
             return;
@@ -416,7 +418,7 @@ final class Keys {
 
     /// Whether Space presses this node.
     private boolean isPressed(@Nullable Node owner) {
-        // That sheet gives the focus to one of its buttons on purpose.
+        // The discard sheet focuses one of its buttons on purpose.
         if (hasClicked && !isIn(owner, DiscardSheet.class)) {
             return owner instanceof MenuButton menu && menu.isShowing();
         }

@@ -16,7 +16,8 @@ import javafx.scene.control.ToggleGroup;
 import java.util.List;
 import java.util.Locale;
 
-/// The menu of the languages. Each has its own name, so that a user finds it in any other.
+/// The language menu. Each language is listed under its native name, so that a user finds it
+/// whichever language is active.
 record LanguageMenu(LessonModel model, Lessons lessons, LessonList list, LessonLayout layout) {
     void fill(MenuButton button) {
         button.getStyleClass().add("v-add");

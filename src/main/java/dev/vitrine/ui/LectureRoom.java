@@ -11,7 +11,7 @@ import dev.vitrine.ui.model.LessonModel.Phase;
 import javafx.beans.property.BooleanProperty;
 import javafx.scene.Node;
 
-/// Runs what the speaker of a lecture requests.
+/// Implements the speaker's commands during a lecture.
 record LectureRoom(
         LessonModel model,
         Lessons lessons,

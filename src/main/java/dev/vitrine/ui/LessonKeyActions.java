@@ -8,7 +8,8 @@ import dev.vitrine.ui.lesson.LessonSidebar;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Prompt;
 
-/// Runs what keys request of a lesson, in both layouts. All methods are for the JavaFX thread.
+/// Implements the keyboard commands for a lesson, in the lesson view and in the layout with all
+/// panels. All methods are for the JavaFX thread.
 record LessonKeyActions(
         LessonModel model,
         Lessons lessons,

@@ -33,9 +33,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// Runs what the lesson view requests.
+/// Implements the actions of the lesson view.
 ///
-/// @param layout gives the layout of the lesson view, which is created after these actions
+/// @param layout supplies the layout of the lesson view, which is created after these actions
 record LessonViewActions(
         Lessons lessons,
         LessonList list,

@@ -10,7 +10,7 @@ import dev.vitrine.ui.panel.FilmBar;
 
 import java.nio.file.Path;
 
-/// What each part of the window does when the mode changes. On the JavaFX thread.
+/// Updates the parts of the window when one mode ends and the next begins. On the JavaFX thread.
 record ModeParts(
         Sessions sessions,
         LessonModel lesson,
@@ -30,7 +30,7 @@ record ModeParts(
 
     @Override
     public void end(Mode old) {
-        // First, so that no event of the old cluster changes what is reset below.
+        // Detach first, so that no event of the old cluster changes the state that is reset below.
         sessions.detach();
         overlays.hide();
         filmBar.close();

@@ -48,8 +48,8 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/// Fills the bar below the stage from the shown moment, and runs what it requests. On the JavaFX
-/// thread.
+/// Fills the bar below the stage from the shown moment, and implements the bar's actions. On the
+/// JavaFX thread.
 final class NewsActions implements NewsBar.Actions {
     /// A replay leaves out causes that are older than this.
     private static final long CAUSES_MS_MAX = 15_000;
@@ -57,7 +57,8 @@ final class NewsActions implements NewsBar.Actions {
     /// How often the colours of the sentence are compared with the stage.
     private static final long COLOURS_MS = 500;
 
-    /// In a narrower bar, only the phase on the screen has its label.
+    /// The minimum width of the bar at which all phases have labels. In a narrower bar, only the
+    /// current phase has one.
     private static final double ALL_LABELS_FROM = 1_000;
 
     private final NewsFeed feed = new NewsFeed();
@@ -110,7 +111,7 @@ final class NewsActions implements NewsBar.Actions {
         pastFrame.setVisible(false);
     }
 
-    /// Makes the terms in the sentence open their entries.
+    /// Makes the terms in the sentence open their entries in this glossary.
     void linkTo(GlossaryPanel panel) {
         glossary = panel;
     }
@@ -119,7 +120,7 @@ final class NewsActions implements NewsBar.Actions {
         return bar;
     }
 
-    /// Lies over the stage while it shows the past.
+    /// The border that overlays the stage while it shows the past.
     Region pastFrame() {
         return pastFrame;
     }
@@ -132,7 +133,7 @@ final class NewsActions implements NewsBar.Actions {
         }
     }
 
-    /// Whether the sentence has had its time.
+    /// Whether the sentence has been shown long enough to be read.
     boolean isRead() {
         return timer.isRead();
     }
@@ -169,7 +170,8 @@ final class NewsActions implements NewsBar.Actions {
                 sessions.untouchedStart()
                         .filter(each -> isAsAtStart(each, snapshot, all, now))
                         .orElse(null);
-        // The first sentences of a cluster only fill the bar, and have no time of their own.
+        // The introductory sentences of a cluster are only placeholders, and have no minimum
+        // display time.
         boolean isChosen =
                 view.travel().pastMs().isPresent() && !view.travel().player().isPlaying();
         if (!timer.offer(
@@ -187,7 +189,7 @@ final class NewsActions implements NewsBar.Actions {
                                         && !each.equals(said))
                         .count());
         String time = time();
-        // In a puzzle the student wants the trouble.
+        // Offer no remedy in a puzzle, where the student wants the trouble.
         if (headline == null || !time.isEmpty() || lessons.puzzle().isShown()) {
             remedy = null;
             remedyOf = null;
@@ -239,7 +241,8 @@ final class NewsActions implements NewsBar.Actions {
         }
     }
 
-    /// The first rebalances belong to the start.
+    /// Whether the cluster is still as its starting point created it. The first rebalances belong
+    /// to the start.
     private static boolean isAsAtStart(
             StartingPoint start, Snapshot snapshot, List<News> all, @Nullable Headline now) {
         if (start == StartingPoint.EMPTY) {
@@ -265,7 +268,7 @@ final class NewsActions implements NewsBar.Actions {
                         : travel.isOver() ? "Recording" : "The past");
     }
 
-    /// A full recording has ended.
+    /// Whether the recording contains the headline's news. A recording stops when it is full.
     private boolean canReplay(Headline now) {
         News news = now.news();
         return news != null
@@ -304,7 +307,8 @@ final class NewsActions implements NewsBar.Actions {
                         view.layout()::colourOf);
     }
 
-    /// A thing may come onto the stage, or change its colour, while the sentence stays.
+    /// Refreshes the sentence's colours periodically, because a subject may appear or change its
+    /// colour while the sentence stays.
     private void followColours(long nowMs) {
         if (Math.abs(nowMs - colouredAtMs) >= COLOURS_MS) {
             colouredAtMs = nowMs;

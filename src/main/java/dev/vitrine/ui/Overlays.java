@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// What covers the window until Escape or a click beside it: sheets and forms. A sheet is created
-/// when it is shown, and replaces the one before. On the JavaFX thread.
+/// Shows the sheets and forms that cover the window until Escape or a click beside them. A sheet is
+/// created when it is shown, and replaces the previous sheet. On the JavaFX thread.
 final class Overlays {
     /// Space between a sheet and the window's edge. A sheet that is too high scrolls.
     private static final Insets MARGIN = new Insets(12);
@@ -36,7 +36,7 @@ final class Overlays {
     private boolean isLecture;
     private @Nullable Region sheet;
 
-    /// Gets the focus back after a sheet.
+    /// The node that gets the focus back when the sheet closes.
     private @Nullable Node focusOwner;
 
     /// @param chosen receives the timings for a new cluster
@@ -62,7 +62,7 @@ final class Overlays {
         layer.setVisible(true);
     }
 
-    /// @return whether one was shown
+    /// @return whether a sheet was shown
     private boolean hideSheet() {
         boolean wasShown = sheet != null;
         sheet = null;
@@ -88,7 +88,7 @@ final class Overlays {
         }
     }
 
-    /// @param isLecture whether the keys are those of a lecture
+    /// @param isLecture whether the sheet of shortcuts lists the keys of a lecture
     void setLecture(boolean isLecture) {
         this.isLecture = isLecture;
         if (sheet instanceof KeysSheet) {
@@ -138,7 +138,7 @@ final class Overlays {
         question.focusKeep();
     }
 
-    /// @param then runs if the user accepts what a lesson leaves out
+    /// @param then runs if the user accepts the remarks on the actions that the saved lesson omits
     void askToSave(List<String> remarks, Runnable then) {
         RemarksSheet question = new RemarksSheet(remarks, this::hideSheet, then);
         show(question);
@@ -154,7 +154,7 @@ final class Overlays {
                 || sheet instanceof WhySheet;
     }
 
-    /// @return whether something was open
+    /// @return whether a sheet or a form was open
     boolean hide() {
         boolean open = hideSheet();
         return forms.hide() || open;

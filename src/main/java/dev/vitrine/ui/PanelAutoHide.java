@@ -17,7 +17,7 @@ final class PanelAutoHide {
     /// From this content width on, one side panel fits.
     static final double FOR_ONE = 820;
 
-    /// A panel, and whether it was hidden only because of missing room.
+    /// A panel, and whether it was hidden only for lack of space.
     private static final class Panel {
         private final CollapsiblePane fold;
         private boolean hiddenForRoom;
@@ -106,7 +106,8 @@ final class PanelAutoHide {
         return (left.isOpen() ? 1 : 0) + (right.isOpen() ? 1 : 0);
     }
 
-    /// The user opened or closed a panel.
+    /// Called when a panel opens or closes. If the user opened it and both panels do not fit,
+    /// closes the other panel.
     private void chosen(boolean open, Panel one, Panel other) {
         if (folding) {
             return;

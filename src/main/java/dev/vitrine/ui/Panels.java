@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 
 /// The layout with all panels: the stage, metrics above, the lesson on the left, the inspector on
 /// the right, and the time bar and tabs below. The panels are closed at first. The preferences
-/// store those that the user opens, the open tab and the zoom.
+/// store the panels that the user opens, the open tab and the zoom.
 final class Panels {
     private static final double STAGE_WIDTH_MIN = 360;
 
@@ -66,7 +66,8 @@ final class Panels {
     private final SidesControls sides = new SidesControls();
     private Supplier<List<Node>> focusOrder = List::of;
 
-    /// Whether panels are changing for projector mode or for a selection. That is not stored.
+    /// Whether panels are changing for projector mode or for a selection. The preferences do not
+    /// store such a change.
     private boolean isTemporary;
 
     private boolean isForClick;
@@ -74,8 +75,8 @@ final class Panels {
     /// Whether the inspector stands beside the stage, because the user has asked for it.
     private boolean isDocked;
 
-    /// @param hasLesson whether a lesson is played
-    /// @param teaches the same without the first screen
+    /// @param hasLesson whether a lesson is played, including the first screen
+    /// @param teaches whether a lesson other than the first screen is played
     Panels(
             WindowPreferences preferences,
             Appearance appearance,
@@ -110,7 +111,7 @@ final class Panels {
 
     /// Puts the panels and the bars into the window.
     ///
-    /// @param messages has the stage with the window's messages
+    /// @param messages its pane holds the stage and the window's notifications
     /// @param glossary opens over the right side, below the top bar
     void arrange(
             WindowRegions regions,
@@ -190,8 +191,8 @@ final class Panels {
         bars.heightProperty().subscribe(fit);
     }
 
-    /// A record takes the place of the inspector while it is open. What a click has opened lies
-    /// over the stage, so that nothing on the stage moves.
+    /// Positions the right panel: the record panel while it is open, or else the inspector. A panel
+    /// that a click has opened overlays the stage, so that nothing on the stage moves.
     private void placeRight(BorderPane frame) {
         Region record = records.shownProperty().getValue();
         if (record != null) {
@@ -220,6 +221,8 @@ final class Panels {
         return Objects.requireNonNullElse(records.shownProperty().getValue(), inspector);
     }
 
+    /// Closes the record panel.
+    ///
     /// @return whether a record or the search was shown
     boolean closeRecord() {
         boolean wasShown = records.shownProperty().getValue() != null && areShown();
@@ -285,7 +288,7 @@ final class Panels {
         FocusOrder.go(stage.getScene(), focusOrder.get(), step);
     }
 
-    /// Hides or shows a panel. Free play has none on the left.
+    /// Hides or shows a panel. Free play has no left panel.
     void toggle(Side side) {
         if (side == Side.RIGHT && closeRecord()) {
             return;
@@ -303,7 +306,7 @@ final class Panels {
         isTemporary = false;
     }
 
-    /// Opens the inspector, for something that the user has clicked.
+    /// Opens the inspector for a clicked subject, without storing that in the preferences.
     void inspect() {
         records.hide();
         isTemporary = true;
@@ -313,9 +316,10 @@ final class Panels {
         isTemporary = false;
     }
 
-    /// Lets the next panel open at the other side of the stage. One that is open keeps its side.
+    /// Makes the next panel open on the side of the stage that keeps the clicked element visible.
+    /// An open panel keeps its side.
     ///
-    /// @param x of what the user has clicked
+    /// @param x the position of the clicked element
     void keepVisible(double x) {
         if (showsInspector() || records.shownProperty().getValue() != null) {
             return;
@@ -339,7 +343,8 @@ final class Panels {
         preferences.open(METRICS, metrics.isVisible());
     }
 
-    /// In projector mode the stage gets more room. The panels are restored afterwards.
+    /// Projector mode closes the right and bottom panels to enlarge the stage. The panels are
+    /// restored afterwards.
     void toggleProjector() {
         boolean chosen = !appearance.isForProjector();
         isTemporary = true;

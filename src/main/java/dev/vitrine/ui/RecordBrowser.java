@@ -55,7 +55,7 @@ final class RecordBrowser implements RecordActions, RecordPanel.Listener {
     /// Created when it is first needed.
     private @Nullable RecordPanel panel;
 
-    /// The id of the topic in the panel. Another topic may get its name.
+    /// The id of the topic in the panel. A new topic may reuse the name, but not the id.
     private String topicId = "";
 
     private String topicName = "";
@@ -63,7 +63,7 @@ final class RecordBrowser implements RecordActions, RecordPanel.Listener {
     /// The frame around the record on the stage.
     private RecordHighlight frame = RecordHighlight.NONE;
 
-    /// The form begins with the record that was sent last.
+    /// The record that was sent last, which prefills the form.
     private HandRecord sent = new HandRecord("", ANY_PARTITION, null, "", List.of());
 
     RecordBrowser(
@@ -129,7 +129,8 @@ final class RecordBrowser implements RecordActions, RecordPanel.Listener {
         }
     }
 
-    /// Takes the snapshot that is shown.
+    /// Updates the open panel from the shown snapshot. Closes the panel if another topic has taken
+    /// its topic's name.
     void follow(Snapshot snapshot) {
         if (panel == null || shown.get() == null) {
             return;
@@ -154,7 +155,8 @@ final class RecordBrowser implements RecordActions, RecordPanel.Listener {
         setFrame(frameOf(place));
     }
 
-    /// A truncated record gets none, because another record may have its offset.
+    /// The highlight for a record. A truncated record gets no highlight, because another record may
+    /// have its offset.
     private RecordHighlight frameOf(RecordPlace place) {
         ReplicaView log = log(place.id().topic(), place.id().partition(), place.node());
         long offset = place.offset();

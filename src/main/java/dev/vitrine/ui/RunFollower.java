@@ -12,7 +12,8 @@ import dev.vitrine.ui.run.RunIncidents;
 import dev.vitrine.ui.run.RunView;
 import dev.vitrine.ui.run.Session;
 
-/// Lets the bars, the panels and the lesson view follow the shown run. On the JavaFX thread.
+/// Listens to the shown run, and updates the bars, the panels and the lesson view. On the JavaFX
+/// thread.
 record RunFollower(
         RunView view,
         CurrentSession current,

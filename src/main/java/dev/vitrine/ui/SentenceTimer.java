@@ -2,12 +2,12 @@ package dev.vitrine.ui;
 
 import dev.vitrine.picture.motion.episode.EpisodePlayer;
 
-/// Keeps a sentence on the screen until it can have been read.
+/// Keeps a sentence on the screen long enough to be read.
 final class SentenceTimer {
 
     private long frameMs;
 
-    /// Without frames no time passes, so nothing is kept.
+    /// False until the first frame. Without frames no time passes, so no sentence is held.
     private boolean hasFrames;
 
     private String shown = "";
@@ -27,11 +27,12 @@ final class SentenceTimer {
                 || frameMs - shownAtMs >= EpisodePlayer.SENTENCE_MS_MIN;
     }
 
-    /// Asks to show a sentence. One in which only a count has changed is the same sentence.
+    /// Asks to show a sentence. Sentences with the same template, such as after a changed count,
+    /// are treated as equal.
     ///
-    /// @param template of the sentence
-    /// @param isUrgent whether it answers the user, or belongs to a phase
-    /// @return whether it may be shown now
+    /// @param isUrgent whether the sentence answers the user or belongs to a phase, and so need not
+    ///   wait
+    /// @return whether the sentence may be shown now
     boolean offer(String template, boolean isUrgent) {
         isWaiting = !template.equals(shown) && !isUrgent && !isRead();
         if (!isWaiting && !template.equals(shown)) {

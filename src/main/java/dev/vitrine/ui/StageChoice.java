@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/// The user's choice of the picture and of its zoom.
+/// The user's choice of the stage's layout (brokers or topics), zoom and details, with its menu
+/// items.
 final class StageChoice {
     private static final String DETAILS = "details";
 
@@ -31,8 +32,8 @@ final class StageChoice {
     private final BooleanBinding hasChoice;
     private final BooleanBinding showsTopics;
 
-    /// @param teaches whether a lesson is played. It speaks of brokers, so it has only their
-    ///   picture
+    /// @param teaches whether a lesson is played. Lessons speak of brokers, so they offer only the
+    ///   layout with brokers
     StageChoice(RunView view, WindowPreferences preferences, ObservableBooleanValue teaches) {
         this.view = view;
         this.preferences = preferences;
@@ -53,7 +54,7 @@ final class StageChoice {
         });
     }
 
-    /// Whether each thing shows its details, also at rest.
+    /// Whether every subject always shows its details.
     BooleanProperty detailsProperty() {
         return details;
     }

@@ -13,10 +13,10 @@ import javafx.geometry.Side;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.MenuItem;
 
-/// Opens what a click on the stage asks for: a form, a record, a list of clients, or the inspector.
+/// Handles a click on the stage: opens a form, a record, a list of clients, or the inspector.
 record StageClicks(
         DrawingView stage, TopBar bar, Panels panels, RecordBrowser records, StageMenu offers) {
-    /// The clients that a menu lists.
+    /// The maximum number of clients in the menu.
     private static final int LISTED_MAX = 30;
 
     /// @return whether the click is handled; otherwise the stage selects the element
@@ -48,7 +48,7 @@ record StageClicks(
         return false;
     }
 
-    /// A client that is selected gets a card on the stage.
+    /// Shows a menu of the hidden clients. The selected client gets a card on the stage.
     private void list(String id, StageButton.More more) {
         ContextMenu menu = new ContextMenu();
         for (StageButton.Hidden hidden : more.hidden().stream().limit(LISTED_MAX).toList()) {
@@ -63,7 +63,7 @@ record StageClicks(
         }
         Point2D at = stage.centreOf(id);
         if (at != null) {
-            // Only a menu that is shown at a side has the style of its owner.
+            // Only the overload of `show` with a `Side` gives the menu the style of its owner.
             menu.show(stage, Side.TOP, at.getX(), at.getY());
         }
     }

@@ -42,25 +42,27 @@ public final class StillPanels {
         view.layout().setReceived(received);
     }
 
-    /// @param contents the records of the second cluster, like `received`
+    /// @param contents the record contents of the second cluster
+    /// @param received the received records of the second cluster
     public void showSides(SideHistory history, RecordContents contents, ReceivedRecords received) {
         sides = new SidesLayout(view.layout(), history, contents, received);
         view.showSides(sides);
     }
 
-    /// Shows what a step points at.
+    /// Applies a step's view directive, such as its selection and highlights.
     public void follow(ViewDirective.Resolved directive) {
         focus.follow(directive);
     }
 
-    /// The state of a second cluster, for the next [#show].
+    /// Sets the snapshot of the second cluster for the next [#show].
     public void showRight(Snapshot snapshot) {
         if (sides != null) {
             sides.showRight(snapshot);
         }
     }
 
-    /// @param varies whether the state differs from run to run. Then only the stage shows it
+    /// @param varies whether the snapshot differs from run to run. Then only the stage shows it,
+    ///   and not the top bar
     public void show(Snapshot snapshot, long nowMs, boolean varies) {
         view.show(snapshot, nowMs);
         bar.show(varies ? ClusterStatus.NOTHING : ClusterStatus.of(snapshot));

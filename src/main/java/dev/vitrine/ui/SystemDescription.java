@@ -5,13 +5,14 @@ import dev.vitrine.ui.model.BuildInfo;
 import javafx.application.ConditionalFeature;
 import javafx.application.Platform;
 
-/// What a report of an error says about Vitrine and the computer.
+/// Describes Vitrine's version and the computer, for error reports.
 public final class SystemDescription {
     private static volatile String renderer = "none";
 
     private SystemDescription() {}
 
-    /// Call it when JavaFX runs. Asking earlier would start JavaFX.
+    /// Detects the renderer. Call this only when JavaFX runs, because the query would otherwise
+    /// start JavaFX.
     static void findRenderer() {
         // Only the software renderer lacks 3D.
         renderer =

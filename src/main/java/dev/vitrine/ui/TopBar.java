@@ -55,7 +55,7 @@ final class TopBar implements RunTitle {
     private static final double MEANING_WIDTH = 380;
     private static final PseudoClass TIGHT = PseudoClass.getPseudoClass("tight");
 
-    /// The topic in client commands while there is none.
+    /// The topic name in client commands while the cluster has no topic.
     private static final String FIRST_TOPIC = "orders";
 
     @FXML private ResponsiveRow row;
@@ -85,7 +85,7 @@ final class TopBar implements RunTitle {
     private Consumer<ClusterStatus.Warning> onTrouble = _ -> {};
     private Consumer<String> copied = _ -> {};
 
-    /// Shows where the user is, again.
+    /// Renders the current breadcrumb again, such as after a change of language.
     private Runnable place = () -> {};
 
     TopBar() {
@@ -99,7 +99,7 @@ final class TopBar implements RunTitle {
         row.setSteps(steps());
     }
 
-    /// What is shortened in a narrow window, least important first.
+    /// The steps that shorten the bar in a narrow window, the least important part first.
     private List<Consumer<Boolean>> steps() {
         return List.of(
                 breadcrumb::brief,
@@ -124,7 +124,7 @@ final class TopBar implements RunTitle {
                 taken -> row.pseudoClassStateChanged(TIGHT, taken));
     }
 
-    /// The worst first.
+    /// The current warnings, the worst first.
     private List<ClusterStatus.Warning> troubles() {
         return Stream.of(
                         status.violated(),
@@ -209,7 +209,6 @@ final class TopBar implements RunTitle {
         return look;
     }
 
-    // ---- what can be added ---------------------------------------------------------------------
 
     /// Opens a menu with only the starting points.
     void offerNewCluster() {
@@ -251,7 +250,7 @@ final class TopBar implements RunTitle {
         return add;
     }
 
-    /// Opens the form of the button that adds a producer.
+    /// Opens the form that adds a producer.
     void askForProducer() {
         addProducer.fire();
     }
@@ -289,7 +288,6 @@ final class TopBar implements RunTitle {
         backToLesson.setOnAction(event -> action.run());
     }
 
-    // ---- what it says --------------------------------------------------------------------------
 
     @Override
     public void breadcrumb(Supplier<String> where) {
@@ -309,7 +307,7 @@ final class TopBar implements RunTitle {
         row.fit();
     }
 
-    /// Shows all texts with values again, in another language.
+    /// Renders the dynamic texts again after a change of language.
     void renew() {
         place.run();
         undoes(undone);
@@ -358,8 +356,8 @@ final class TopBar implements RunTitle {
         copy(status.bootstrap());
     }
 
-    /// @param tell receives a sentence about what was copied
-    /// @param shown gives the topic for client commands
+    /// @param tell receives the confirmation message after a copy
+    /// @param shown supplies the snapshot whose first topic appears in client commands
     void onCopied(Consumer<String> tell, Supplier<Snapshot> shown) {
         copied = tell;
         bootstrap.setOnCopy(

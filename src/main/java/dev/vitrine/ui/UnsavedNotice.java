@@ -49,8 +49,8 @@ final class UnsavedNotice {
         all = work;
     }
 
-    /// The notice comes with a new failure, and goes with the last one. After the user has closed
-    /// it, it stays away until another failure comes.
+    /// Shows the notice when a new failure occurs, and hides it when no failure is left. A notice
+    /// that the user has closed stays hidden until another failure occurs.
     void update() {
         List<String> now = all.failures();
         if (now.equals(known)) {
@@ -82,7 +82,7 @@ final class UnsavedNotice {
         }
     }
 
-    /// Saves some work, and asks if that fails.
+    /// Saves the work, and asks the user if that fails.
     ///
     /// @param then runs if the work is saved, or the user gives it up
     void askBeforeLosing(UnsavedWork work, Runnable then) {

@@ -50,7 +50,7 @@ record ViewMenu(
         fill(button, glossary, List::of);
     }
 
-    /// @param first gives the items at the top of the menu
+    /// @param first supplies the items at the top of the menu
     void fill(MenuButton button, GlossaryPanel glossary, Supplier<List<MenuItem>> first) {
         button.setGraphic(PanelIcon.THEME.node());
         // JavaFX does not open a menu without items.
@@ -150,8 +150,8 @@ record ViewMenu(
     }
 
     private MenuItem copyItem(DrawingView stage) {
-        // The first description asks for records that have no cell. They arrive while the menu is
-        // open.
+        // Prefetch: the first description requests the records that have no cell. They arrive while
+        // the menu is open.
         var _ = stage.description();
         MenuItem copy =
                 item(

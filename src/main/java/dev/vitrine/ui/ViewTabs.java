@@ -97,7 +97,8 @@ final class ViewTabs {
         return run.travel().recording().firstMs();
     }
 
-    /// Highlights records in all drawings and selects the first partition that has some.
+    /// Highlights records in all drawings, and selects the first partition with highlighted
+    /// records.
     private void mark(RecordHighlight highlight) {
         WindowModel model = run.model();
         model.marksProperty().set(highlight);
@@ -157,7 +158,7 @@ final class ViewTabs {
         open(why.id());
     }
 
-    /// Opens the findings about something.
+    /// Opens the findings about a subject.
     void askWhy(Subject subject) {
         why.ask(subject);
         open(why.id());
@@ -168,7 +169,8 @@ final class ViewTabs {
         why.askOfSelection();
     }
 
-    /// The other views need the inside of brokers.
+    /// For a watched cluster, offers only the story, the charts and *Why?*. The other views need
+    /// the brokers' internal state.
     void setWatched(boolean isWatched) {
         drawer.offer(id -> !isWatched || List.of(Drawer.STORY, "charts", why.id()).contains(id));
     }

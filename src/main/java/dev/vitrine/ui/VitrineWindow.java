@@ -84,8 +84,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// The main window. Creates all parts and connects them; no part knows it. Tests read the fields
-/// that are not private. All methods are for the JavaFX thread.
+/// The main window. Creates all parts and connects them; no part refers back to this class. Tests
+/// read the fields that are not private. All methods are for the JavaFX thread.
 public final class VitrineWindow implements AutoCloseable {
     private final StartOptions options;
     private final WindowPreferences preferences;
@@ -159,7 +159,7 @@ public final class VitrineWindow implements AutoCloseable {
         tabs = new ViewTabs(view, current, exports);
         records = new RecordBrowser(view, current, commands, notifications, tabs, bar, popovers);
 
-        // The run, and what acts on it.
+        // The run, and the parts that act on it.
         focus = new LessonFocus(model, view.layout(), view.stage(), tabs.drawer()::open);
         ClusterChoice choice = new ClusterChoice(options.cluster(), preferences);
         LessonLibrary translated = options.inItsLanguage(library, preferences);
@@ -511,7 +511,7 @@ public final class VitrineWindow implements AutoCloseable {
         PictureExport.ask(scene, appearance, files, notifications);
     }
 
-    /// The glossary of what is shown.
+    /// The glossary of the visible page or layout.
     GlossaryPanel shownGlossary() {
         if (course.isShown()) {
             return course.page().glossary();
@@ -550,7 +550,7 @@ public final class VitrineWindow implements AutoCloseable {
         MenuClicks.install(scene);
     }
 
-    /// Shows the texts about the run in another language.
+    /// Renders the texts about the run again after a change of language.
     private void renewTexts() {
         view.model().renew();
         bar.renew();
@@ -560,7 +560,7 @@ public final class VitrineWindow implements AutoCloseable {
         view.show(view.model().snapshot(), view.model().nowMs());
     }
 
-    // Some parts need another one that is created after them.
+    // Callbacks for parts that need another part that is created after them.
 
     private void showError(String sentence) {
         notifications.error(sentence);
@@ -607,7 +607,8 @@ public final class VitrineWindow implements AutoCloseable {
 
     /// Shows the window and starts the cluster.
     ///
-    /// @param first shows something else than the options say; null for nothing
+    /// @param first opens the first content instead of the start options; null to follow the
+    ///   options
     void open(Stage on, @Nullable Consumer<FreePlay> first) {
         FailureLog.installed().ifPresent(log -> FailureNotices.follow(log, regions.root()));
         new FirstRun(
@@ -635,7 +636,7 @@ public final class VitrineWindow implements AutoCloseable {
                         });
     }
 
-    /// Asks about work that is not saved, and about a cluster that Vitrine never keeps.
+    /// Asks before closing would lose unsaved work, or a cluster that Vitrine never stores.
     private void askToClose(Runnable close) {
         unsaved.askBeforeLosing(
                 work,

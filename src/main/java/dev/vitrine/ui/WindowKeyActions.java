@@ -7,9 +7,9 @@ import javafx.geometry.Side;
 
 import java.util.function.Supplier;
 
-/// Runs what keys request of the window. All methods are for the JavaFX thread.
+/// Implements the keyboard commands for the window. All methods are for the JavaFX thread.
 ///
-/// @param glossary gives the glossary of the layout that is shown
+/// @param glossary supplies the glossary of the layout that is shown
 record WindowKeyActions(
         Appearance appearance,
         TopBar bar,

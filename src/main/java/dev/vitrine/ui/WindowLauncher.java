@@ -47,8 +47,8 @@ public final class WindowLauncher {
         onShown.run();
     }
 
-    /// Opens the window with the first screen, or with all panels if the user left it so. The
-    /// brokers use the ports 19092 to 19094, or other free ones.
+    /// Opens the window with the first screen, or with all panels if the user last closed it in
+    /// that layout. The brokers use the ports 19092 to 19094, or other free ports.
     public static void open() {
         launch(StartOptions.ofWelcome());
     }
@@ -74,7 +74,7 @@ public final class WindowLauncher {
     /// @param lesson the lesson's file
     /// @param timings null for the lesson's own
     /// @param slowdown how many real seconds a second of the cluster takes, 1 or more
-    /// @param language null for the one that the user chose in the window
+    /// @param language null for the language that the user chose in the window
     public static void open(
             Path lesson, @Nullable TimingPreset timings, int slowdown, @Nullable String language) {
         launch(StartOptions.ofLesson(lesson, timings, slowdown, language));
@@ -103,18 +103,20 @@ public final class WindowLauncher {
         return Optional.ofNullable(programme);
     }
 
-    /// @param hub gets the events of the run
+    /// Opens the window with a watched cluster.
+    ///
+    /// @param hub receives the events of the run
     public static void watch(WatchedRun run, EventHub hub) {
         first = freePlay -> freePlay.watch(run, hub);
         explore();
     }
 
-    /// What replaces the first free play; null for nothing.
+    /// The callback that opens the first content instead of a new free play; null for none.
     static @Nullable Consumer<FreePlay> first() {
         return first;
     }
 
-    /// Opens the window with anything else.
+    /// Opens the window with the given options, and blocks until it is closed.
     public static void launch(StartOptions with) {
         opening = with;
         JavaFxErrors.installAndRun(() -> Application.launch(VitrineApp.class));

@@ -6,7 +6,7 @@ import javafx.fxml.FXML;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.StackPane;
 
-/// The window's frame, as `window.fxml` lays it out, with places for all parts.
+/// The window's containers for all other parts, as `window.fxml` lays them out.
 @SuppressWarnings("NullAway.Init")
 final class WindowRegions {
     @FXML private StackPane root;
@@ -23,7 +23,7 @@ final class WindowRegions {
         return root;
     }
 
-    /// Has the lesson view and the layout with all panels.
+    /// The container of the lesson view and the layout with all panels.
     StackPane layouts() {
         return layouts;
     }
@@ -37,8 +37,8 @@ final class WindowRegions {
         return stagePlace;
     }
 
-    /// Keeps the panels out of the scene until they are first shown: styling them takes longer than
-    /// all else at the start. Call it when the first layout is chosen.
+    /// Keeps the panels out of the scene until they are first shown, because styling them is the
+    /// slowest part of the start. Call this after the first layout is chosen.
     void addFrameWhenShown() {
         if (!frame.isVisible()) {
             layouts.getChildren().remove(frame);

@@ -15,10 +15,12 @@ import javafx.stage.Stage;
 ///
 /// @param isLecture whether the window fills the screen for a lecture; that size is not stored
 record WindowStage(Scene scene, WindowPreferences preferences, ObservableBooleanValue isLecture) {
-    /// The renderer works beside the pulses. A few of them give it time to paint.
+    /// The number of pulses to wait before the content is shown. The renderer runs on its own
+    /// thread, and needs that time to paint the background.
     private static final int EMPTY_PULSES = 3;
 
-    /// A window is black until its first picture. The background alone is painted much sooner.
+    /// Shows the window with only its background first, and the content a few pulses later. A
+    /// window is black until its first frame, and the background alone is painted much sooner.
     ///
     /// @param then runs when the content becomes visible, unless the window has closed
     void showEmptyFirst(Stage on, Runnable then) {

@@ -1,5 +1,5 @@
-/// The main window. It sends commands through the cluster's façade, and shows only what events and
-/// its own clients report.
+/// The main window. It sends commands through the cluster's façade, and shows only the state that
+/// events and its own clients report.
 ///
 /// Where to start reading:
 ///
@@ -7,12 +7,13 @@
 /// 2. [VitrineWindow] creates all parts and connects them.
 /// 3. [Panels], [TopBar], [ViewTabs] and [Overlays] arrange the controls. [RunFollower] updates
 ///    them.
-/// 4. [Keys] reads the keys. [KeyActions], [WindowKeyActions] and [LessonKeyActions] run them.
+/// 4. [Keys] reads the keys. [KeyActions], [WindowKeyActions] and [LessonKeyActions] run their
+///    commands.
 /// 5. `ui.run` has the run that is shown, `ui.action` acts on it, and `ui.course` plays lessons.
 ///
-/// No package uses one that stands higher in this list:
+/// No package uses a package that stands higher in this list:
 ///
-/// - `still`: pictures and movements of a lesson without a display
+/// - `still`: pictures and animations of a lesson without a display
 /// - `ui` itself: `VitrineWindow`, which creates the parts and connects them; the top bar and the
 ///   keys
 /// - `edit`: the editor for lessons
@@ -21,18 +22,18 @@
 /// - `exercise`: the page of an exercise: its task, the student's command, and a `RunView` for each
 ///   test
 /// - `compare`: measuring a lesson with several values of one setting, and its charts
-/// - `action`, `export`: what buttons and forms request; saving pictures, films and texts
-/// - `record`, `web`: the panel that shows one record whole, and searches a topic; a lesson or a
+/// - `action`, `export`: the actions of buttons and forms; saving pictures, films and texts
+/// - `record`, `web`: the panel that shows one record in full, and searches a topic; a lesson or a
 ///   run as a web page, whose script only swaps shapes that Java drew
 /// - `run`: the run that is shown: `RunView`, time travel, undo
 /// - `common`: preferences, appearance, notifications
 /// - `lesson`, `catalogue`: the lesson view; the course as a page of cards
-/// - `glossary`: what each term means
+/// - `glossary`: the definitions of terms
 /// - `panel`: the inspector, the time bar, forms and sheets
-/// - `offer`: the one list of what a user can do with each thing
+/// - `offer`: the single list of the actions that a user can run on each subject
 /// - `console`: the console, the output of commands, and actions as commands
 /// - `view`, `film`: the views below the stage, a package each; a part of a run as pictures
 /// - `lecture`: presenting to a class
-/// - `model`, `handout`: what the panels show, as values; a lesson as a page to print
+/// - `model`, `handout`: the view models of the panels; a lesson as a page to print
 /// - `draw`, `theme`: the painters of shapes; themes and fonts
 package dev.vitrine.ui;

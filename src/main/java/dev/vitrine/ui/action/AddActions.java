@@ -17,7 +17,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 
-/// Runs what the forms for topics, producers and consumers request.
+/// Implements the forms that add or change topics, producers and consumers, and adds brokers. Each
+/// action registers its undo step.
 public record AddActions(CurrentSession current, Notifications notifications)
         implements AddPopovers.Actions {
     @Override

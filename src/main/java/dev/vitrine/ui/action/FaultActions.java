@@ -15,7 +15,7 @@ import dev.vitrine.ui.run.Undo;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// Applies faults to the current cluster. Those that last can be undone.
+/// Applies faults to the current cluster. Lasting faults can be undone.
 public record FaultActions(CurrentSession current) {
 
     public void apply(Fault fault) {
@@ -57,7 +57,8 @@ public record FaultActions(CurrentSession current) {
         return fault.description(node -> Message.plain(say("broker %s", node)));
     }
 
-    /// The cluster when a command begins. Earlier commands may still run at the click.
+    /// The cluster's faults and nodes when a command begins. They are not read at the click,
+    /// because earlier commands may still be running then.
     private static final class Before {
         volatile List<Fault> faults = List.of();
         volatile List<NodeStatus> nodes = List.of();
@@ -68,7 +69,7 @@ public record FaultActions(CurrentSession current) {
         }
     }
 
-    /// What undoes a fault.
+    /// The undo action for a fault.
     private static Consumer<Session> back(Fault fault, Before before) {
         if (fault.end() instanceof Fault.Restart restart) {
             return now -> now.apply(restart);
@@ -84,7 +85,7 @@ public record FaultActions(CurrentSession current) {
         };
     }
 
-    /// The faults from before an action, without the chosen errors that have run out since then.
+    /// The faults from before an action, without the injected errors that have run out since then.
     private static List<Fault> stillWanted(Session session, List<Fault> before, Fault action) {
         List<Fault> now = session.cluster().faults();
         return before.stream()
@@ -105,7 +106,7 @@ public record FaultActions(CurrentSession current) {
                 .anyMatch(each -> each.node() == node && each.state() == NodeStatus.State.DOWN);
     }
 
-    /// Ends one fault that lasts, and no other.
+    /// Ends one lasting fault, and keeps all others.
     public void end(Fault fault) {
         Fault end = fault.end();
         if (end == null) {
@@ -125,11 +126,11 @@ public record FaultActions(CurrentSession current) {
                         now -> restore(now, stillWanted(now, before.faults, end))));
     }
 
-    /// Ends the faults in effect that are not wanted, and applies those wanted that are missing.
+    /// Makes `wanted` the active faults: ends all other faults, and applies the missing faults.
     private static void restore(Session session, List<Fault> wanted) {
         for (Fault fault : session.cluster().faults()) {
             Fault end = wanted.contains(fault) ? null : fault.end();
-            // A repair may end several faults: healing a link does.
+            // One repair, such as healing a link, may end several faults.
             if (end != null && session.cluster().faults().contains(fault)) {
                 session.apply(end);
             }

@@ -39,7 +39,8 @@ public record InspectorActions(WindowModel model, CurrentSession current, Record
     @Override
     public CompletableFuture<?> set(Owner owner, Setting setting, @Nullable String value) {
         String name = setting.name();
-        // What a broker reads at its start has no default to return to, only an earlier value.
+        // A setting that a broker reads only at its start has no default to return to, only an
+        // earlier value.
         boolean hasBefore = setting.isOwn() || (setting.readOnly() && !setting.value().isEmpty());
         String before = hasBefore ? setting.value() : null;
         return current.attempt(

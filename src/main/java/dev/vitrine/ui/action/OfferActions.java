@@ -19,7 +19,7 @@ import javafx.scene.Node;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Runs offers on the current cluster.
+/// Runs offers, the actions that a user can choose for a subject, on the current cluster.
 public record OfferActions(
         WindowModel model,
         CurrentSession current,
@@ -54,7 +54,7 @@ public record OfferActions(
                                                         offers.nameOf(thing)))));
     }
 
-    /// @param button a form opens beside it
+    /// @param button the node beside which a form opens
     public void run(Subject thing, Offer offer, Node button) {
         if (offer.isPossible() && offer.effect() instanceof Offer.Page page) {
             pages.open(page, thing, button);

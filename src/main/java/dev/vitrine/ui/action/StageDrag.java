@@ -14,8 +14,8 @@ import javafx.scene.layout.Region;
 
 import org.jspecify.annotations.Nullable;
 
-/// Lets the user drag a replica or a committed offset. A label at the mouse says what letting go
-/// will do.
+/// Lets the user drag a replica or a committed offset. A label at the mouse says what the drop will
+/// do.
 public final class StageDrag {
     private static final double BESIDE = 16;
 
@@ -26,7 +26,8 @@ public final class StageDrag {
     private final Label label = new Label();
     private @Nullable Dragged dragged;
 
-    /// What the label says. The log may move on before the user lets go.
+    /// The drop that the label announces. It is stored, because the log may scroll before the user
+    /// releases the mouse.
     private Dragged.@Nullable Drop drop;
 
     public StageDrag(DrawingView stage, OfferActions actions, StageMenu menu) {

@@ -22,9 +22,10 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
-/// Opens the offers of a thing where it is on the stage, and runs them for keys and buttons.
+/// Opens the context menu with a subject's offers on the stage, and runs offers for keys and
+/// buttons.
 public final class StageMenu {
-    /// From the corner of a thing to its name.
+    /// The distance from a subject's top left corner to its name, where its menu opens.
     private static final double INSIDE = 24;
 
     private record Second(DrawingView stage, Region anchor, BooleanSupplier isWanted) {}
@@ -103,7 +104,7 @@ public final class StageMenu {
                 .findFirst();
     }
 
-    /// Runs a button on a broker's card.
+    /// Runs the action of a button on a broker's card.
     public void press(DrawingAction action) {
         Subject node = new Subject.OfNode(action.node());
         switch (action.verb()) {
@@ -122,7 +123,7 @@ public final class StageMenu {
         }
     }
 
-    /// Opens the menu of the thing that has the focus, or else of the selected one.
+    /// Opens the menu of the focused subject, or else of the selected subject.
     public void open() {
         stage().focusedSubject().or(this::selected).ifPresent(thing -> open(thing, placeOf(thing)));
     }
@@ -131,11 +132,11 @@ public final class StageMenu {
         menu.hide();
         stage().selectionProperty().set(thing);
         menu = new OfferMenu(actions, thing, anchorAt(at));
-        // Only a menu that is shown at a side has the style of its owner.
+        // Only the overload of `show` with a `Side` gives the menu the style of its owner.
         menu.show(anchor(), Side.BOTTOM, 0, 0);
     }
 
-    /// Runs the first of these offers that the selected thing has.
+    /// Runs the first of these offers that the selected subject has.
     public void runOnSelected(String... ids) {
         selected()
                 .ifPresent(thing ->
@@ -148,7 +149,7 @@ public final class StageMenu {
         actions.run(thing, id, anchorAt(placeOf(thing)));
     }
 
-    /// Tells the user if nothing is selected.
+    /// The selected subject. Notifies the user if nothing is selected.
     private Optional<Subject> selected() {
         Subject thing = stage().selectionProperty().get();
         if (thing == null) {

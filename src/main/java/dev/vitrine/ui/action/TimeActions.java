@@ -15,7 +15,7 @@ import dev.vitrine.ui.run.TimeTravel;
 
 import javafx.application.Platform;
 
-/// Runs what the time bar and its keys request.
+/// Implements the actions of the time bar and its keys.
 public final class TimeActions implements TimeBar.Actions {
     private final CurrentSession current;
     private final TimeTravel travel;
@@ -47,7 +47,7 @@ public final class TimeActions implements TimeBar.Actions {
             episodes.setPaused(!travel.player().isPlaying());
             return;
         }
-        // The picture of an episode stands still with the cluster.
+        // Pause or resume the episode's animation together with the cluster.
         current.controls().ifPresent(now -> episodes.setPaused(!now.cluster().clock().isPaused()));
         current.controlTime(now ->
                 now.perform(

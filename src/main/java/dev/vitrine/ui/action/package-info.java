@@ -1,2 +1,2 @@
-/// Runs what the menus, buttons and forms of free play request, and what the user drags.
+/// Implements the actions of free play: its menus, buttons, forms, and drag and drop.
 package dev.vitrine.ui.action;

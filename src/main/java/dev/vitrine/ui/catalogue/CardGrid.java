@@ -6,7 +6,8 @@ import javafx.scene.layout.Region;
 import java.util.List;
 import java.util.stream.Gatherers;
 
-/// Puts cards in rows. All have the same width, and those of one row have the same height.
+/// Lays out lesson cards in rows. All cards have the same width, and the cards of one row have the
+/// same height.
 final class CardGrid extends Region {
     private static final double CARD_WIDTH_MIN = 190;
     private static final double GAP = 12;

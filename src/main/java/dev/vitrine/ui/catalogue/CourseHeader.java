@@ -19,7 +19,7 @@ import javafx.scene.layout.Region;
 
 import java.util.List;
 
-/// The line above the course: the way back, the progress, the search, and the menus.
+/// The header of the course page: the back button, the progress, the search field, and the menus.
 final class CourseHeader extends HBox {
     final Button back = new Button();
     final Label progress = new Label();

@@ -56,13 +56,13 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/// All lessons as cards, in the parts of the course. The line at the bottom describes the card that
-/// the user points at. Arrow keys move between the cards, and letters go to the search.
+/// Shows all lessons as cards, grouped by the parts of the course. The footer describes the card
+/// that the user points at. Arrow keys move between the cards, and letters go to the search field.
 ///
 /// The page builds its cards only while it is in a scene, and reads a picture only when its card
 /// comes into view.
 public final class CoursePage extends BorderPane {
-    /// What the user can do on the page, and what the page needs to know.
+    /// The commands that the page can run, and the data that it queries.
     public interface Actions {
         /// Plays a lesson from its beginning.
         void start(Path lesson);
@@ -76,7 +76,7 @@ public final class CoursePage extends BorderPane {
         /// @param then receives the index of the listed lessons, on the JavaFX thread
         void index(Consumer<SearchIndex<Path>> then);
 
-        /// Adds one of the user's files to the course.
+        /// Asks for a lesson file of the user, and adds it to the course.
         void open();
 
         /// Lists a teacher's course that the user chooses.
@@ -97,10 +97,10 @@ public final class CoursePage extends BorderPane {
 
         void edit(Path lesson);
 
-        /// Creates a lesson that shows what a step can do.
+        /// Creates a new lesson with sample steps.
         void create();
 
-        /// Returns to what the page covers.
+        /// Closes the page, and returns to the previous view.
         void close();
 
         /// Shows the running cluster with all panels.
@@ -109,22 +109,24 @@ public final class CoursePage extends BorderPane {
         /// The user's first answer to each question.
         List<AnswerSheet.Entry> answers();
 
-        /// Whether its picture is there at once. Otherwise it takes some seconds, or never comes.
+        /// Whether the lesson's picture is stored already. Otherwise it takes some seconds, or
+        /// never arrives.
         boolean hasPicture(Path lesson);
 
-        /// @param then receives it on the JavaFX thread
+        /// @param then receives the picture on the JavaFX thread
         void readPicture(Path lesson, BooleanSupplier isWanted, Consumer<CardPicture> then);
     }
 
-    /// The search lists no more terms than this.
+    /// The maximum number of glossary terms in a search result.
     private static final int WORDS_MAX = 3;
 
-    /// The room above a card that is scrolled into view, for the heading of its part.
+    /// The space above a card that is scrolled into view, for the heading of its part.
     private static final double ABOVE_CARD = 64;
 
     private static final double BELOW_CARD = 16;
 
-    /// On the page since a key was pressed, until the next click. Then the focus has a ring.
+    /// Set on the page from a key press until the next click. While it is set, the focus has a
+    /// ring.
     private static final PseudoClass BY_KEYS = PseudoClass.getPseudoClass("by-keys");
 
     private static final KeyCombination FIND =
@@ -145,7 +147,7 @@ public final class CoursePage extends BorderPane {
     private final ToggleButton handIn = new ToggleButton();
     private final Map<Path, LessonCard> cards = new LinkedHashMap<>();
 
-    /// The cards that the search has found.
+    /// The grids of the cards that are shown, after filtering by the search.
     private final List<CardGrid> grids = new ArrayList<>();
 
     /// The lesson whose card had the focus last.
@@ -161,9 +163,9 @@ public final class CoursePage extends BorderPane {
     private double resolution = 1;
 
     /// @param catalogue null while it is being read
-    /// @param chosen a lesson whose card is to get the focus; the page then sets it to null
+    /// @param chosen a lesson whose card should get the focus; the page then sets it to null
     /// @param glossary opens beside the cards
-    /// @param covered covers a node with the window's messages
+    /// @param covered wraps a node in a pane that shows the window's notifications
     public CoursePage(
             LessonModel model,
             ObservableValue<@Nullable Catalogue> catalogue,
@@ -210,14 +212,15 @@ public final class CoursePage extends BorderPane {
         model.languageProperty().subscribe(this::fill);
         catalogue.subscribe(this::fill);
         scroll.vvalueProperty().subscribe(this::loadPictures);
-        // A filter, because a button would move the focus by itself, to whatever is nearest.
+        // Use a filter, because a button would otherwise move the focus itself, to the nearest
+        // control.
         column.addEventFilter(KeyEvent.KEY_PRESSED, this::move);
         addEventFilter(KeyEvent.KEY_PRESSED, this::key);
         addEventFilter(MouseEvent.MOUSE_PRESSED, event -> pseudoClassStateChanged(BY_KEYS, false));
         column.addEventHandler(KeyEvent.KEY_TYPED, this::type);
     }
 
-    /// Adds a button that shows a form in place of the line at the bottom.
+    /// Adds the button *Hand in*, which shows a form in the footer.
     ///
     /// @param form creates the form with which the student hands in the work
     public void offerHandIn(Supplier<Node> form) {
@@ -252,7 +255,8 @@ public final class CoursePage extends BorderPane {
         cards.values().forEach(card -> card.applyTheme(now, factor));
     }
 
-    /// The page has come into the scene. Each visit begins with all lessons, at the next one to do.
+    /// Resets the page after it was added to the scene. Each visit shows all lessons, with the
+    /// focus on the next lesson to do.
     public void enter() {
         current = null;
         handIn.setSelected(false);
@@ -335,7 +339,8 @@ public final class CoursePage extends BorderPane {
         return card;
     }
 
-    /// Unlike [Node#isFocusWithin], also while the user is in another window.
+    /// Whether the card has the scene's focus owner. Unlike [Node#isFocusWithin], this also holds
+    /// while another window is active.
     private boolean hasFocus(LessonCard card) {
         return card.getChildren().contains(getScene().getFocusOwner());
     }
@@ -347,7 +352,7 @@ public final class CoursePage extends BorderPane {
         requestLayout();
     }
 
-    /// The search may hide the current card.
+    /// The current card, or the first search result if the search hides it; null for none.
     private @Nullable LessonCard currentOrFirstFound() {
         LessonCard card = cards.get(current);
         return card == null || found().anyMatch(card::equals)
@@ -448,7 +453,7 @@ public final class CoursePage extends BorderPane {
         return heading;
     }
 
-    /// Links to the terms that the user looks for.
+    /// A row of links to the glossary terms that match the search; empty if none matches.
     private List<Node> words() {
         String typed = header.search.getText();
         Glossary terms = model.glossaryProperty().get();
@@ -473,7 +478,8 @@ public final class CoursePage extends BorderPane {
         return rows().stream().flatMap(List::stream);
     }
 
-    /// The keys that lead to the search, and from there or from *Hand in* to the cards.
+    /// Handles the keys that move the focus to the search, and from the search or *Hand in* to the
+    /// cards.
     private void key(KeyEvent event) {
         pseudoClassStateChanged(BY_KEYS, true);
         KeyCode code = event.getCode();
@@ -514,7 +520,7 @@ public final class CoursePage extends BorderPane {
         }
     }
 
-    /// The card below another one, or with -1 above it.
+    /// The card below `from`, or with -1 above it.
     private LessonCard inRow(LessonCard from, int step) {
         List<List<LessonCard>> rows = rows();
         List<LessonCard> row =
@@ -537,7 +543,8 @@ public final class CoursePage extends BorderPane {
         }
     }
 
-    /// Scrolls and reads pictures as soon as the cards have their places.
+    /// Scrolls to the selected card and loads the visible pictures, as soon as the cards are laid
+    /// out.
     @Override
     protected void layoutChildren() {
         super.layoutChildren();

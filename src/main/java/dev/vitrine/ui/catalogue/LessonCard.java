@@ -29,9 +29,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// One lesson: its picture, its titles and the user's progress. The whole card is a button that
-/// starts the lesson, or goes on where the user has left it. A lesson shows its summary while it
-/// has no picture, and one that cannot be read shows why.
+/// The card of one lesson: its picture, its titles and the user's progress. The whole card is a
+/// button that starts the lesson, or resumes it where the user left it. Without a picture, the card
+/// shows the summary. For an unreadable lesson, it shows the error.
 final class LessonCard extends StackPane {
     private static final List<String> LEVELS = List.of("first steps", "basics", "advanced");
 
@@ -93,7 +93,7 @@ final class LessonCard extends StackPane {
         return entry.trouble().isEmpty();
     }
 
-    /// Whether the user has left it after its first step.
+    /// Whether the user left the lesson after its first step, so that it can be resumed.
     private boolean isLeft() {
         return entry.progress().step() > 1;
     }
@@ -193,12 +193,13 @@ final class LessonCard extends StackPane {
         return entry;
     }
 
-    /// What the lesson is about, or why it cannot be read.
+    /// The lesson's summary, or the reason why it cannot be read.
     String about() {
         return isReadable() ? entry.summary() : entry.trouble();
     }
 
-    /// Its level, its duration, the user's first answers, and its tags.
+    /// One line with the lesson's level, its duration, the score of the user's first answers, and
+    /// its tags.
     String details() {
         long right = answers.stream().filter(AnswerSheet.Entry::isRight).count();
         String first =
@@ -212,7 +213,7 @@ final class LessonCard extends StackPane {
         start.requestFocus();
     }
 
-    /// Reads the picture, the first time that it is called.
+    /// Requests the picture. Only the first call has an effect.
     void loadPicture() {
         if (wantsPicture) {
             wantsPicture = false;

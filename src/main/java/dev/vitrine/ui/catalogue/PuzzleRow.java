@@ -14,13 +14,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// A button for each puzzle, above the parts of the course. Their cards stay in these parts.
+/// A row with a button for each puzzle, above the parts of the course. The puzzles also keep their
+/// cards in these parts.
 final class PuzzleRow extends FlowPane {
     PuzzleRow(List<Catalogue.Entry> puzzles, Consumer<Path> start) {
         setId("puzzle-row");
         getChildren().add(PanelParts.label(say("Puzzles"), Styles.TITLE));
         for (Catalogue.Entry each : puzzles) {
-            // The titles of the course all begin with "Break it:".
+            // Strip the prefix "Break it:", which all puzzles of the course have.
             String name = each.title().substring(each.title().indexOf(':') + 1).strip();
             Button button = PanelParts.button((each.progress().done() ? "✓ " : "") + name);
             button.setId("puzzle-" + each.id());

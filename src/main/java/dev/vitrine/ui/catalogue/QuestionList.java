@@ -20,10 +20,10 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// The questions that the course answers, above its cards. All of them are folded away behind one
-/// link. During a search the best ones are shown.
+/// Lists the questions that the course answers, above its cards. The list is collapsed behind one
+/// link. During a search, the best matches are shown.
 final class QuestionList extends VBox {
-    /// The search lists no more questions than this.
+    /// The maximum number of questions in a search result.
     private static final int FOUND_MAX = 3;
 
     private final CoursePage.Actions actions;
@@ -71,7 +71,7 @@ final class QuestionList extends VBox {
         }
     }
 
-    /// The link stays, so that it keeps the focus.
+    /// Expands or collapses the list. The link is not replaced, so that it keeps the focus.
     private void showAll() {
         fold.setText(
                 isOpen
@@ -85,8 +85,8 @@ final class QuestionList extends VBox {
         }
     }
 
-    /// The question leads to its lesson, and a second link to its entry. Without a lesson it leads
-    /// to the entry itself.
+    /// A row in which the question links to its lesson, and a second link opens its glossary entry.
+    /// Without a lesson, the question links to the entry.
     private Node row(CourseQuestion question) {
         int number = course.questions().indexOf(question) + 1;
         GlossaryTerm term = GlossaryTerm.of(question.term());

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 
-/// The window's theme, scale and motion. What the user chose is stored; everything else follows the
-/// system.
+/// Manages the window's theme, scale and motion. The user's choices are stored; all other values
+/// follow the system's settings.
 public final class Appearance {
     /// The scales that can be chosen, in percent.
     public static final List<Integer> PERCENTS = List.of(100, 125, 150, 175, 200);
@@ -25,10 +25,10 @@ public final class Appearance {
     /// Font size of tooltips and menus at 100 %, in pixels. They are windows of their own.
     private static final double POPUP_TYPE = 13;
 
-    /// What the parts of the window need to draw themselves.
+    /// The values that the parts of the window need to draw themselves.
     ///
     /// @param factor window pixels per pixel of a drawing
-    /// @param still whether movement is replaced with steps
+    /// @param still whether animations are off
     public record Style(Theme theme, double factor, boolean still) {}
 
     private final Scene scene;
@@ -57,7 +57,8 @@ public final class Appearance {
         update();
     }
 
-    /// Ignores later changes of the system, which would keep a closed window in memory.
+    /// Unsubscribes from the system's settings, whose listeners would keep a closed window in
+    /// memory.
     public void close() {
         system.unsubscribe();
     }
@@ -68,7 +69,7 @@ public final class Appearance {
         part.accept(style());
     }
 
-    /// Draws with a higher resolution, for a picture.
+    /// Multiplies the resolution of the drawings, for exporting a picture.
     public void setResolution(double times) {
         sharpness = times;
         Style now = style();
@@ -91,7 +92,8 @@ public final class Appearance {
         parts.forEach(part -> part.accept(now));
     }
 
-    /// Tooltips and menus are windows of their own and are not scaled with the root.
+    /// A style sheet that scales tooltips and menus. They are separate windows, so the root's scale
+    /// does not affect them.
     private static String popups(double factor) {
         String css =
                 String.format(

@@ -14,7 +14,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// Runs the window's requests off the JavaFX thread. A failure is reported in a sentence.
+/// Runs the window's commands off the JavaFX thread, and reports each failure as a sentence for the
+/// user.
 public final class Commands implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Commands.class);
 
@@ -58,7 +59,7 @@ public final class Commands implements AutoCloseable {
     /// Computes a value.
     ///
     /// @param then receives the value on the JavaFX thread
-    /// @param failed receives a failure there; its message is a sentence
+    /// @param failed receives a failure on the JavaFX thread; its message is a sentence
     public <T> void ask(
             Supplier<T> question, Consumer<T> then, Consumer<CompletionException> failed) {
         try {
@@ -90,7 +91,7 @@ public final class Commands implements AutoCloseable {
         return new CompletionException(text.endsWith(".") ? text : text + ".", cause);
     }
 
-    /// Accepts no further commands. Running ones finish.
+    /// Accepts no further commands. Running commands finish.
     @Override
     public void close() {
         background.shutdown();
@@ -101,7 +102,7 @@ public final class Commands implements AutoCloseable {
         T get() throws InterruptedException;
     }
 
-    /// For [#ask], whose threads nobody interrupts.
+    /// Adapts interruptible work for [#ask], whose threads are never interrupted.
     public static <T> Supplier<T> waiting(Waiting<T> work) {
         return () -> {
             try {

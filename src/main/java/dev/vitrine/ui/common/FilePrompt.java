@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 
 /// Asks the user to choose a file. On the JavaFX thread.
 public final class FilePrompt {
-    /// Chooses a file.
+    /// The source of the chosen file: the system's dialog, or a stub in tests.
     public interface Answer {
         /// @param fileName suggested name of a file to write; empty for a file to read
         /// @return null when the user cancels
@@ -35,7 +35,7 @@ public final class FilePrompt {
     private Answer answer = this::ask;
     private boolean isReplaced;
 
-    /// That of the last chosen file; null before the first.
+    /// The folder of the last chosen file; null before the first choice.
     private @Nullable Path lastFolder;
 
     /// @param over the window that owns the dialog
@@ -85,8 +85,9 @@ public final class FilePrompt {
         return chosen == null ? null : chosen.toPath();
     }
 
-    /// On Linux the dialog does not add the ending of the file type. If a file with the ending
-    /// exists, the dialog opens again, so that it asks whether to replace that file.
+    /// Shows the dialog, and adds the file extension, which the dialog on Linux omits. If a file
+    /// with that extension exists, the dialog opens again, so that it asks whether to replace that
+    /// file.
     private @Nullable Path ask(ExtensionFilter kind, String fileName) {
         Path chosen = ask(kind, fileName, lastFolder);
         while (chosen != null && !fileName.isEmpty()) {
@@ -99,7 +100,7 @@ public final class FilePrompt {
         return chosen;
     }
 
-    /// The chosen file with the ending of the suggested name, if it has none. A file that exists
+    /// Adds the extension of the suggested name to a chosen file without one. An existing file
     /// keeps its name, because the user has agreed to replace it.
     static Path withEnding(Path chosen, String suggested) {
         String name = String.valueOf(chosen.getFileName());

@@ -24,7 +24,7 @@ public final class Notifications {
     private static final Duration REPORT_STAYS = Duration.seconds(12);
     private static final Duration WARNING_STAYS = Duration.seconds(30);
 
-    /// One for each node that the messages cover; only one of them is visible.
+    /// One pane for each node that the messages cover; only one pane is visible.
     private final List<NotificationPane> panes = new ArrayList<>();
 
     private final NotificationPane pane;
@@ -40,7 +40,7 @@ public final class Notifications {
         stay.setOnFinished(event -> showUnderWay());
     }
 
-    /// Covers a node with the messages.
+    /// Wraps a node in a pane that shows the messages over it.
     public NotificationPane cover(Node over) {
         NotificationPane covered = new NotificationPane(over);
         covered.setShowFromTop(false);
@@ -67,18 +67,19 @@ public final class Notifications {
         }
     }
 
-    /// The same for a task that the user has just started. It replaces any message.
+    /// Shows the progress of a task that the user has just started, and replaces any current
+    /// message at once.
     public void begin(String sentence) {
         stay.stop();
         progress(sentence);
     }
 
-    /// The task has ended.
+    /// Removes the progress message.
     public void progressEnded() {
         progress("");
     }
 
-    /// The task has failed.
+    /// Removes the progress message, and shows the task's error.
     public void failed(Exception failure) {
         progressEnded();
         error(String.valueOf(failure.getMessage()));
@@ -104,12 +105,13 @@ public final class Notifications {
         show("", sentence, NEWS_STAYS);
     }
 
-    /// A longer message that stays longer.
+    /// Shows a longer message, which stays longer than an info.
     public void report(String sentences) {
         show("", sentences, REPORT_STAYS);
     }
 
-    /// Trouble of the user's own program, who may be looking at another window just now.
+    /// Shows a warning about the user's own program. It stays longest, because the user may be
+    /// looking at another window.
     public void warning(String sentences) {
         show(say("Attention:"), sentences, WARNING_STAYS);
     }
@@ -125,7 +127,7 @@ public final class Notifications {
         }
     }
 
-    /// @param trouble introduces an error; empty for others
+    /// @param trouble the prefix of an error or a warning; empty for other messages
     private void show(String trouble, String sentence, Duration stays) {
         stay.stop();
         showEverywhere(trouble, sentence);

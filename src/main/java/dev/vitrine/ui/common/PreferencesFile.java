@@ -35,8 +35,7 @@ import java.util.regex.Pattern;
 /// The file of the window's preferences. Changes are written in the background, soon after they are
 /// made.
 ///
-/// Several windows can share the file: each applies its own changes to what the file contains by
-/// then.
+/// Several windows can share the file: each applies its own changes to the file's current content.
 final class PreferencesFile {
     /// Changes within this time are written together.
     private static final long COLLECT_MS = 100;
@@ -55,10 +54,10 @@ final class PreferencesFile {
     private final Path file;
     private final Executor soon;
 
-    /// Changes that are not written yet, by the name of what they change. Guarded by itself.
+    /// Changes that are not written yet, by the name of the changed setting. Guarded by itself.
     private final Map<String, Consumer<Properties>> pending = new LinkedHashMap<>();
 
-    /// Whether a write will come. Guarded by [#pending].
+    /// Whether a write is scheduled. Guarded by [#pending].
     private boolean isScheduled;
 
     /// Why the last write has failed; null if it has not.
@@ -91,7 +90,8 @@ final class PreferencesFile {
         }
     }
 
-    /// A damaged file is renamed, so that it is not overwritten.
+    /// Reads the file. A damaged file is renamed, so that it is not overwritten, and counts as
+    /// empty.
     private Properties readOrPutAside() throws IOException {
         if (!Files.isRegularFile(file)) {
             return new Properties();
@@ -122,21 +122,20 @@ final class PreferencesFile {
         return new Properties();
     }
 
-    /// Why a text that can be parsed is not complete; empty if it is.
+    /// The reason why a parsable text is incomplete; empty if it is complete.
     private static String damage(String text) {
         if (text.isBlank()) {
             return "the file is empty";
         }
         if (text.indexOf('\0') >= 0) {
-            // Some file systems leave them after a power failure.
+            // Some file systems leave zero bytes after a power failure.
             return "it contains zero bytes";
         }
         String last = text.substring(text.lastIndexOf('\n') + 1);
         return last.isBlank() || COMPLETE.matcher(last).matches() ? "" : "its last line is cut off";
     }
 
-    /// Writes a change soon. It replaces an earlier change of the same name that is not written
-    /// yet.
+    /// Schedules a change for writing, and replaces a pending change of the same name.
     ///
     /// @param change is applied in the background to the file's content
     void change(String name, Consumer<Properties> change) {
@@ -169,7 +168,8 @@ final class PreferencesFile {
                 .map(e -> say("Cannot write to %s: %s", file, FileErrors.whyNotWritten(e)));
     }
 
-    /// After a failure, the changes are written with the next one.
+    /// Writes the pending changes. After a failure they stay pending, and are retried with the next
+    /// write.
     private void write() {
         synchronized (WRITING) {
             Map<String, Consumer<Properties>> changes;
@@ -220,7 +220,8 @@ final class PreferencesFile {
         }
     }
 
-    /// Whenever the process ends, the file has either its old or its new content.
+    /// Replaces the file atomically, so that after a crash it has either its old or its new
+    /// content.
     private static void replace(Path to, Properties content) throws IOException {
 
         FilePermissions permissions = FilePermissions.ofWritable(to);

@@ -7,11 +7,11 @@ import javafx.scene.Scene;
 import javafx.scene.layout.Region;
 import javafx.scene.transform.Scale;
 
-/// The window's root. It scales the whole content.
+/// The window's root, which scales the whole content.
 ///
-/// A small window is scaled only as long as its content keeps [#WIDE_FROM] by [#HEIGHT_MIN] pixels.
-/// For a projector the smallest letter is at least a fiftieth of the window's height, as long as
-/// the content keeps [#WIDTH_MIN].
+/// The scale is limited so that the content keeps at least [#WIDE_FROM] by [#HEIGHT_MIN] of its own
+/// pixels. For a projector, the smallest letter is at least a fiftieth of the window's height, as
+/// long as the content keeps [#WIDTH_MIN].
 public final class ScaledRoot extends Region {
     /// Below this width the window has its narrow arrangement.
     public static final double WIDE_FROM = 960;
@@ -29,7 +29,7 @@ public final class ScaledRoot extends Region {
 
     private final Region content;
 
-    /// For [#settle].
+    /// An empty node, of which [#settle] takes a snapshot.
     private final Group empty = new Group();
 
     private final Scale scale = new Scale(1, 1);
@@ -53,10 +53,10 @@ public final class ScaledRoot extends Region {
         layoutChildren();
     }
 
-    /// Styles and lays out a scene with such a root now, as its next frame would.
+    /// Applies CSS and layout to a scene with such a root now, as its next frame would.
     ///
-    /// `applyCss` would style all nodes again. Before a snapshot, JavaFX styles only those that
-    /// have changed, and the snapshot of an empty node costs nothing.
+    /// `applyCss` would style all nodes again. Before a snapshot, JavaFX styles only the changed
+    /// nodes, and the snapshot of an empty node costs nothing.
     public static void settle(Scene scene) {
         ((ScaledRoot) scene.getRoot()).empty.snapshot(null, null);
     }

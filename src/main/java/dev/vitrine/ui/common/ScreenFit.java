@@ -6,10 +6,11 @@ import javafx.scene.Scene;
 import javafx.stage.Stage;
 import javafx.stage.WindowEvent;
 
-/// Keeps a window that opens within its screen. JavaFX would put a window that is too large in the
-/// middle, with its title bar above the screen.
+/// Fits a window into its screen when it opens. JavaFX would centre a window that is too large,
+/// with its title bar above the screen.
 public final class ScreenFit {
-    /// Room for the border and the title bar. Their size is unknown until the window is open.
+    /// The space for the border and the title bar. Their real size is unknown until the window is
+    /// open.
     private static final double FRAME_WIDTH = 16;
 
     private static final double FRAME_HEIGHT = 40;
@@ -21,8 +22,8 @@ public final class ScreenFit {
         window.addEventHandler(WindowEvent.WINDOW_SHOWING, _ -> fit(window, screen));
     }
 
-    /// The size to store for a window's content. A side that only the screen makes shorter keeps
-    /// its stored length, for the next start on a larger screen.
+    /// The content size to store. A side that the screen limits keeps its longer stored length, for
+    /// the next start on a larger screen.
     public static Dimension2D toStore(Dimension2D stored, Dimension2D shown, Rectangle2D screen) {
         return new Dimension2D(
                 side(stored.getWidth(), shown.getWidth(), screen.getWidth(), FRAME_WIDTH),

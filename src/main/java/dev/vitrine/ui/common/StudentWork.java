@@ -21,8 +21,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What the student has done in one course: a part of the [WindowPreferences]. The keys of a
-/// teacher's course begin with its id. All methods are for the JavaFX thread.
+/// The student's progress, answers and solutions in one course, stored in the [WindowPreferences].
+/// The keys of a teacher's course begin with its id. All methods are for the JavaFX thread.
 public final class StudentWork {
     private static final String LESSON = "lesson.";
     private static final String ANSWER = "answer.";
@@ -31,12 +31,13 @@ public final class StudentWork {
     private static final String SAVED = "student.saved";
     private static final String CHECKED = "progress.checked";
 
-    /// The numbers of an answer have keys of their own, so that older versions read the answer.
+    /// An answer's choice and case numbers have separate keys, so that older versions can read the
+    /// answer.
     private static final String CHOICE = "choice.answer.";
 
     private static final String CASE = "case.answer.";
 
-    /// The step has a key of its own, so that older versions read the progress.
+    /// The step has a separate key, so that older versions can read the progress.
     private static final String STEP = "step.lesson.";
 
     private static final Pattern STEP_OF_ALL = Pattern.compile("(\\d{1,5})/(\\d{1,5})");
@@ -45,7 +46,7 @@ public final class StudentWork {
     private static final Pattern QUESTION = Pattern.compile("(.+)\\.(\\d+\\.\\d+)");
     private static final String RIGHT = "right";
 
-    /// Right or wrong, the question, and the answer.
+    /// The tab-separated fields of a stored answer: right or wrong, the question, and the answer.
     private static final int ANSWER_PARTS = 3;
 
     private final String prefix;
@@ -53,7 +54,7 @@ public final class StudentWork {
     private final BiConsumer<String, Consumer<Properties>> change;
 
     /// @param course empty for Vitrine's own
-    /// @param change takes the name of a change, and applies it to `kept` and to the file
+    /// @param change takes a name and a change, and applies the change to `kept` and to the file
     StudentWork(String course, Properties kept, BiConsumer<String, Consumer<Properties>> change) {
         this.prefix =
                 course.isEmpty()
@@ -67,7 +68,7 @@ public final class StudentWork {
         change.accept(prefix + key, all -> all.setProperty(prefix + key, value));
     }
 
-    /// The values whose keys begin alike, by the rest of the key.
+    /// The values whose keys have the prefix `start`, by the rest of the key.
     private Map<String, String> all(String start) {
         Map<String, String> found = new TreeMap<>();
         for (String key : kept.stringPropertyNames()) {
@@ -78,7 +79,7 @@ public final class StudentWork {
         return found;
     }
 
-    /// @param lesson its id, or the path of the user's own file
+    /// @param lesson the lesson's id, or the path of the user's own file
     public Progress progress(String lesson) {
         Progress reached = progress(kept, lesson);
         Matcher step = STEP_OF_ALL.matcher(kept.getProperty(prefix + STEP + lesson, ""));
@@ -87,9 +88,9 @@ public final class StudentWork {
                 : reached;
     }
 
-    /// The student is at this step of a lesson.
+    /// Stores the student's current step in a lesson.
     ///
-    /// @param step from 1 through all chapters; 0 when the lesson is over
+    /// @param step counted from 1 through all chapters; 0 when the lesson is over
     public void step(String lesson, int step, int steps) {
         String key = prefix + STEP + lesson;
         change.accept(
@@ -113,10 +114,11 @@ public final class StudentWork {
                 : Progress.NONE;
     }
 
-    /// Adds progress. What was reached before, also in another window, remains.
+    /// Merges new progress with the stored progress, including that from another window.
     public void progress(String lesson, Progress progress) {
         String key = prefix + LESSON + lesson;
-        // This change replaces an earlier one that is not written yet.
+        // Include the progress in memory, because this change replaces a pending change of the same
+        // key.
         Progress known = progress(kept, lesson);
         change.accept(
                 key,
@@ -128,7 +130,7 @@ public final class StudentWork {
                 });
     }
 
-    /// The lesson is not done. The chapter and the step stay.
+    /// Clears the lesson's done flag, and keeps its chapter and step.
     public void takeBackDone(String lesson) {
         Progress stored = progress(lesson);
         set(LESSON + lesson, stored.chapter() + "/" + stored.chapters());
@@ -143,7 +145,7 @@ public final class StudentWork {
         set(CHECKED, "yes");
     }
 
-    /// What the student predicted in all lessons.
+    /// The student's first answers in all lessons.
     public List<Entry> answers() {
         List<Entry> found = new ArrayList<>();
         all(ANSWER)
@@ -165,13 +167,14 @@ public final class StudentWork {
         return found;
     }
 
-    /// 0 for none.
+    /// The stored number; 0 for none.
     private int number(String key) {
         String digits = kept.getProperty(prefix + key, "");
         return digits.matches("\\d{1,9}") ? Integer.parseInt(digits) : 0;
     }
 
-    /// Keeps the first answer to each question: later the student knows the right one.
+    /// Stores only the first answer to each question, because later the student knows the right
+    /// answer.
     public void answer(Entry answer) {
         String question = answer.lesson() + "." + answer.step();
         String value =
@@ -221,18 +224,18 @@ public final class StudentWork {
                         .collect(Collectors.joining()));
     }
 
-    /// The name in the file that was saved last; empty for none.
+    /// The student's name on the answer sheet that was saved last; empty for none.
     public String name() {
         return kept.getProperty(prefix + NAME, "");
     }
 
-    /// The student has saved this file.
+    /// Remembers the name and checksum of an answer sheet that the student has saved.
     public void saved(AnswerSheet sheet) {
         set(NAME, sheet.name());
         set(SAVED, checksum(sheet));
     }
 
-    /// Whether the file that was saved last has the same work.
+    /// Whether the answer sheet that was saved last has the same work.
     public boolean isSaved(AnswerSheet sheet) {
         return checksum(sheet).equals(kept.getProperty(prefix + SAVED));
     }
@@ -242,7 +245,7 @@ public final class StudentWork {
         return UUID.nameUUIDFromBytes(work.getBytes(StandardCharsets.UTF_8)).toString();
     }
 
-    /// Deletes everything, for the next student.
+    /// Deletes all stored work of this course, for the next student.
     public void forget() {
         List<String> starts =
                 Stream.of(LESSON, STEP, ANSWER, CHOICE, CASE, SOLUTION, NAME, SAVED)

@@ -9,17 +9,17 @@ public final class UnsavedWork {
 
     /// Work that Vitrine saves without being asked.
     public interface Source {
-        /// What is not saved and why, in sentences; empty if the last try has worked.
+        /// Sentences that name the unsaved work and the cause; empty if the last attempt succeeded.
         Optional<String> failure();
 
-        /// Saves now what waits to be saved, and what has failed before.
+        /// Saves pending changes now, and retries failed writes.
         void save();
 
-        /// The work as it is now. Only while there is a failure.
+        /// A copy of the current work. Call this only while there is a failure.
         Copy copy();
     }
 
-    /// Any thread may write it.
+    /// A copy of unsaved work, which any thread may write to another folder.
     public interface Copy {
         /// @return the new files
         /// @throws dev.vitrine.support.failure.UserFacingException with the cause
@@ -41,7 +41,7 @@ public final class UnsavedWork {
         sources.forEach(Source::save);
     }
 
-    /// All that is not saved.
+    /// A copy of the work of all sources that have a failure.
     public Copy copy() {
         List<Copy> copies =
                 sources.stream()

@@ -29,7 +29,7 @@ public final class WindowPreferences {
         LIGHT
     }
 
-    /// What surrounds the stage.
+    /// The arrangement around the stage.
     public enum Layout {
         /// One strip with the lesson's text.
         LESSONS,
@@ -49,7 +49,7 @@ public final class WindowPreferences {
     static final double HEIGHT = 900;
     private static final String AUTOMATIC = "auto";
 
-    /// The user's own lessons that are listed.
+    /// The maximum number of the user's own lessons that are listed.
     static final int OWN_LESSONS_MAX = 5;
 
     public static final double SIDE_MIN = 600;
@@ -75,7 +75,7 @@ public final class WindowPreferences {
         return new WindowPreferences(new PreferencesFile(file));
     }
 
-    /// Stores nothing.
+    /// Preferences that are kept only in memory.
     public static WindowPreferences none() {
         return new WindowPreferences(null);
     }
@@ -110,7 +110,8 @@ public final class WindowPreferences {
         change(key, all -> all.setProperty(key, value));
     }
 
-    /// @param change is applied here, and later to the file, which another window may have changed
+    /// @param change is applied in memory now, and later to the file, which another window may have
+    ///   changed
     private void change(String name, Consumer<Properties> change) {
         Properties before = (Properties) kept.clone();
         change.accept(kept);
@@ -227,7 +228,7 @@ public final class WindowPreferences {
         set("drawer", Long.toString(Math.round(height)));
     }
 
-    /// What the student has done in Vitrine's course.
+    /// The student's work in Vitrine's own course.
     public StudentWork work() {
         return work("");
     }
@@ -239,7 +240,7 @@ public final class WindowPreferences {
 
     /// The command that the user has typed for an exercise; empty for none.
     ///
-    /// @param exercise its id, or the path of the user's own file
+    /// @param exercise the exercise's id, or the path of the user's own file
     public String command(String exercise) {
         return kept.getProperty("command." + exercise, "");
     }
@@ -248,7 +249,7 @@ public final class WindowPreferences {
         set("command." + exercise, command);
     }
 
-    /// The folder of that command; empty for none.
+    /// The working folder of an exercise's command; empty for none.
     public String commandFolder(String exercise) {
         return kept.getProperty("folder." + exercise, "");
     }
@@ -257,12 +258,12 @@ public final class WindowPreferences {
         set("folder." + exercise, folder);
     }
 
-    /// Deletes the commands of all exercises: they start the programs of the student before.
+    /// Deletes the commands of all exercises, because they start the previous student's programs.
     public void forgetCommands() {
         change("commands", all -> remove(all, List.of("command.", "folder.")));
     }
 
-    /// Removes the keys that begin with one of the texts.
+    /// Removes the keys that have one of the prefixes.
     static void remove(Properties all, List<String> starts) {
         all.stringPropertyNames().stream()
                 .filter(key -> starts.stream().anyMatch(key::startsWith))
@@ -285,7 +286,8 @@ public final class WindowPreferences {
         return found;
     }
 
-    /// Adds an opened lesson. The one that was not opened for the longest time may be removed.
+    /// Moves a lesson to the front of the recent lessons. A full list drops the least recently
+    /// opened lesson.
     public void ownLesson(Path opened) {
         change(
                 "own-lesson " + opened,

@@ -54,7 +54,7 @@ final class BackgroundComparison {
         });
     }
 
-    /// Stops the runs. The listener hears nothing more.
+    /// Stops the runs. The listener gets no further calls.
     void cancel() {
         isCancelled = true;
         thread.interrupt();

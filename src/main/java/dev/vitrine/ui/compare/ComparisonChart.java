@@ -33,7 +33,7 @@ record ComparisonChart(ComparisonTable table) implements DrawingSource {
     private static final double RANGE_END = 4;
     private static final Paint CARD = Paint.of(Colour.CARD);
 
-    /// Places the numbers from `low` to `high`.
+    /// Maps the numbers from `low` to `high` to x coordinates.
     private record Scale(double left, double width, double low, double high) {
         double x(double number) {
             return left + width * (number - low) / Math.max(1, high - low);
@@ -100,7 +100,7 @@ record ComparisonChart(ComparisonTable table) implements DrawingSource {
         drawing.add(new Shape.Line(zero, card.y() + HEAD, zero, top, 1, Paint.of(Colour.FAINT)));
     }
 
-    /// The bars get the room that the texts on both sides leave.
+    /// The scale for a measure's bars, which get the width between the labels on both sides.
     private Scale scale(DrawingBuilder drawing, Measure measure, Box inner) {
         double left = 0;
         double right = 0;

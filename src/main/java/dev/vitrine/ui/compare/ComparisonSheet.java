@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.Map;
 
-/// Measures one lesson: the form, the progress and the charts. The runs go on while it is hidden.
+/// The sheet that measures one lesson with several values of a setting: the form, the progress and
+/// the charts. The runs continue while the sheet is hidden.
 @SuppressWarnings("NullAway.Init")
 public final class ComparisonSheet extends VBox {
     private static final int TIMES_DEFAULT = 3;
@@ -58,7 +59,7 @@ public final class ComparisonSheet extends VBox {
     private @Nullable DrawingView chart;
     private @Nullable BackgroundComparison runs;
 
-    /// What the shown charts mean; empty before the first result.
+    /// The caption that explains the charts; empty before the first result.
     private String legend = "";
 
     public ComparisonSheet(

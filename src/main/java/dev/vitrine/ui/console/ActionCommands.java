@@ -31,8 +31,8 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// Writes an action as a command of Kafka. Where Kafka has none, it says what an operator or a
-/// program would do, and writes the line for `vitrine serve`.
+/// Translates an action into a Kafka command line. If Kafka has no such command, the result
+/// describes what an operator or a program would do, and gives the line for `vitrine serve`.
 final class ActionCommands {
     /// The file that `kafka-reassign-partitions` needs.
     static final String MOVE_FILE = "move.json";
@@ -49,9 +49,10 @@ final class ActionCommands {
 
     private final Snapshot cluster;
 
-    /// @param note one or two sentences
-    /// @param line the command
-    /// @param inShort the command of Kafka without the address, or else what stands in its place
+    /// @param note one or two sentences that explain the command
+    /// @param line the full command line
+    /// @param inShort the Kafka command without the broker address; if Kafka has none, a sentence
+    ///   or a comment line
     record Shown(String note, String line, String inShort) {
         Shown(String note, String line) {
             this(note, line, line);
@@ -62,7 +63,7 @@ final class ActionCommands {
         }
     }
 
-    /// @param cluster has the address
+    /// @param cluster supplies the broker address and the replicas of existing partitions
     ActionCommands(Snapshot cluster) {
         this.cluster = cluster;
     }
@@ -206,7 +207,8 @@ final class ActionCommands {
             return this;
         }
 
-        /// A tool would take a value with a dash for the next option.
+        /// Joins a value that begins with a dash to its option with `=`. Otherwise the tool would
+        /// parse the value as the next option.
         Options add(String option, Object value) {
             String text = value.toString();
             words.addAll(
@@ -222,7 +224,8 @@ final class ActionCommands {
 
     // ---- topics, groups and settings -----------------------------------------------------------
 
-    /// Some options are regular expressions, in which a dot would also match other topics.
+    /// Escapes the dots in a topic name. Some options are regular expressions, in which a dot would
+    /// also match other topics.
     private static String pattern(String topic) {
         return topic.replace(".", "[.]");
     }
@@ -266,7 +269,7 @@ final class ActionCommands {
         return kafka(say("Adds partitions to %s.", more.topic()), Tool.TOPICS, options.words);
     }
 
-    /// The name of a topic has no character that JSON must escape.
+    /// Returns the JSON for the reassignment file. A topic name needs no escaping.
     private static String move(TopicPartition id, List<Integer> replicas) {
         return String.format(
                 "{\"version\":1,\"partitions\":[{\"topic\":\"%s\",\"partition\":%s,\"replicas\":[%s]}]}",
@@ -395,7 +398,8 @@ final class ActionCommands {
                 options.addEach("--command-property", settings).words);
     }
 
-    /// The console producer reads a record from one line, and cannot choose its partition.
+    /// Falls back to a `vitrine serve` line if the console producer cannot send the record. That
+    /// tool reads a record from one line, and cannot choose its partition.
     private Shown send(Action.SendRecord send) {
         HandRecord record = send.record();
         String key = record.key();
@@ -422,7 +426,7 @@ final class ActionCommands {
 
     private Shown consume(ConsumerPlan plan) {
         Map<String, String> settings = settingsOf(plan.name(), plan.settings());
-        // Kafka's defaults.
+        // Omit the settings that equal Kafka's defaults.
         settings.remove("group.protocol", "classic");
         settings.remove("isolation.level", "read_uncommitted");
         if (plan.commit() == ConsumerPlan.Commit.NEVER) {

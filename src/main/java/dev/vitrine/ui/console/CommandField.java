@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/// The line into which the user types. The keys up and down go through earlier commands.
+/// The console's input field. The Up and Down keys go through the command history.
 final class CommandField extends TextField {
     static final int HISTORY_MAX = 100;
 
@@ -21,7 +21,7 @@ final class CommandField extends TextField {
 
     private final List<String> history = new ArrayList<>();
 
-    /// The place in the history that is shown; its size for the new line.
+    /// The index of the shown history entry; `history.size()` for the new line.
     private int place;
 
     private String draft = "";
@@ -56,12 +56,14 @@ final class CommandField extends TextField {
         end();
     }
 
-    /// @param takesLines whether each pasted line is entered by itself
+    /// @param takesLines whether a paste submits its lines one by one, as if Enter followed each
+    ///   line
     void setTakesLines(boolean takesLines) {
         this.takesLines = takesLines;
     }
 
-    /// A text field would drop line breaks and tabs. No command runs before Enter.
+    /// Handles line breaks and tabs, which a plain text field would drop. A pasted command does not
+    /// run until the user presses Enter.
     @Override
     public void paste() {
         String text = Objects.requireNonNullElse(Clipboard.getSystemClipboard().getString(), "");

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/// The page of a form that shows what the form does as a command.
+/// A page of a form that shows the form's actions as commands, with a button to copy them.
 public final class CommandPage extends VBox {
     private static final double GAP = 8;
     private static final double WIDTH_MIN = 240;
@@ -33,7 +33,8 @@ public final class CommandPage extends VBox {
         getChildren().addAll(output, copy);
     }
 
-    /// @param actions may reject the values of the form
+    /// @param actions may throw if the values of the form are invalid; the page then shows the
+    ///   error
     public void show(Supplier<List<Action>> actions, Snapshot cluster) {
         try {
             List<ActionCommands.Shown> all =
@@ -55,7 +56,8 @@ public final class CommandPage extends VBox {
         copy.setDisable(true);
     }
 
-    /// The first commands of Kafka among these actions, or else what an operator or a program does.
+    /// Summarises the actions in at most two lines: their Kafka commands, or else what an operator
+    /// or a program would do. Administrative actions take precedence.
     public static String inShort(List<Action> actions, Snapshot cluster) {
         List<Action> requests =
                 actions.stream().filter(Action.Administrative.class::isInstance).toList();

@@ -10,17 +10,17 @@ import java.util.List;
 
 /// A line of an [OutputPane].
 ///
-/// @param values what the user can point at
+/// @param values the values in the text that the user can point at
 record ConsoleLine(Kind kind, String text, List<OutputValue> values) {
     private static final int TAB_STOP = 4;
     private static final int TAB_MIN = 2;
 
     enum Kind {
-        /// What the user or the lesson has typed.
+        /// A command or an input line from the user or the lesson.
         TYPED,
-        /// What a tool has printed. Such a line is not wrapped, so that tables keep their columns.
+        /// A line of a tool's output. It is not wrapped, so that tables keep their columns.
         OUTPUT,
-        /// What Vitrine says.
+        /// A message from Vitrine itself.
         NOTE
     }
 
@@ -32,7 +32,7 @@ record ConsoleLine(Kind kind, String text, List<OutputValue> values) {
         return new ConsoleLine(Kind.NOTE, text, List.of());
     }
 
-    /// @param dropped how many lines before them are missing
+    /// @param dropped the number of lines that were omitted before `lines`
     static List<ConsoleLine> output(OutputReader reader, long dropped, List<String> lines) {
         List<ConsoleLine> all = new ArrayList<>();
         if (dropped > 0) {

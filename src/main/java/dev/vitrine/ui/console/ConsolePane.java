@@ -46,13 +46,13 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// The console: runs Kafka's tools on the shown cluster, one at a time, and lists the actions so
-/// far as commands. On the JavaFX thread.
+/// The console tab: runs Kafka's tools on the shown cluster, one at a time, and lists the past
+/// actions as commands. Use it only on the JavaFX thread.
 public final class ConsolePane extends VBox implements AutoCloseable {
     /// The id of its tab.
     public static final String ID = "console";
 
-    /// How often new output is shown at most.
+    /// The minimum interval between two updates of the output.
     private static final long REFRESH_MS = 100;
 
     private static final double GAP = 6;
@@ -80,14 +80,15 @@ public final class ConsolePane extends VBox implements AutoCloseable {
     /// Whether the output has only the introduction.
     private boolean isFresh;
 
-    /// Whether a diagnosis hides the stage and the actions so far.
+    /// Whether this console belongs to a diagnosis, which hides the stage and the past actions.
     private boolean isForDiagnosis;
 
     private record Running(Tool tool, ToolProcess process, OutputReader reader) {}
 
     /// @param shownRun the live run of the window, if there is one
-    /// @param whenReady passes on the run if it takes commands now, and otherwise says why not
-    /// @param cluster its present state
+    /// @param whenReady passes the run to a callback if the run accepts commands now, and otherwise
+    ///   tells the user why not
+    /// @param cluster the current snapshot of that run
     public ConsolePane(
             Supplier<Optional<LiveRun>> shownRun,
             Consumer<Consumer<LiveRun>> whenReady,
@@ -107,7 +108,8 @@ public final class ConsolePane extends VBox implements AutoCloseable {
         pages.setMinSize(0, 0);
         pages.setPrefSize(0, 0);
         VBox.setVgrow(pages, Priority.ALWAYS);
-        // Otherwise the letters that the user types next would be keys of the window.
+        // Without the focus in the field, the next typed letters would trigger the window's
+        // shortcuts.
         pages.addEventFilter(MouseEvent.MOUSE_RELEASED, event -> field.requestFocus());
         getChildren().addAll(pages, inputRow());
         LiveText.onChange(this, this::renewTexts);
@@ -115,7 +117,8 @@ public final class ConsolePane extends VBox implements AutoCloseable {
         showPrompt();
     }
 
-    /// A console that tells nothing but what the tools print.
+    /// Creates a console that reveals only the tools' output: it has no snapshot and no list of
+    /// actions.
     public static ConsolePane ofDiagnosis(
             Supplier<Optional<LiveRun>> shownRun, Consumer<Consumer<LiveRun>> whenReady) {
         ConsolePane console = new ConsolePane(shownRun, whenReady, () -> Snapshot.EMPTY);
@@ -126,7 +129,7 @@ public final class ConsolePane extends VBox implements AutoCloseable {
         return console;
     }
 
-    /// Runs a command in place of the one that runs.
+    /// Kills the running tool, if any, and runs the command.
     public void run(ToolCommand command) {
         close();
         whenReady.accept(run -> start(command.text(), run));
@@ -168,7 +171,7 @@ public final class ConsolePane extends VBox implements AutoCloseable {
         return row;
     }
 
-    /// @param onPoint gets the value that the user points at, and null when that ends
+    /// @param onPoint receives the value that the user points at, and null when the user leaves it
     public void setOnPoint(Consumer<@Nullable OutputValue> onPoint) {
         output.setOnPoint(onPoint);
     }
@@ -288,7 +291,8 @@ public final class ConsolePane extends VBox implements AutoCloseable {
         startNext(run, true);
     }
 
-    /// As in a shell, a failure skips only the commands after `&&`. A refused command has failed.
+    /// Starts the next waiting command. As in a shell, a failure skips only the commands after
+    /// `&&`. A refused command counts as failed.
     private void startNext(LiveRun run, boolean lastSucceeded) {
         boolean hasSucceeded = lastSucceeded;
         while (running == null && !waiting.isEmpty()) {
@@ -388,7 +392,8 @@ public final class ConsolePane extends VBox implements AutoCloseable {
         }
     }
 
-    /// The output of an earlier cluster would read like that of the present one.
+    /// Stops the tool and clears the output if the shown run has changed. Otherwise the user would
+    /// mistake the old cluster's output for the current one's.
     private void forgetOtherRun() {
         if (printedFor == null || shownRun.get().filter(printedFor::equals).isPresent()) {
             return;
@@ -445,7 +450,7 @@ public final class ConsolePane extends VBox implements AutoCloseable {
         actions.scrollToEnd();
     }
 
-    /// Kills the tool that runs.
+    /// Kills the running tool, and discards the waiting commands.
     @Override
     public void close() {
         waiting.clear();

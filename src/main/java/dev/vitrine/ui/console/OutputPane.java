@@ -38,10 +38,11 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// The lines of a terminal. The user can select and copy text, and point at values: with the mouse,
-/// or with the keys left and right.
+/// A read-only view of terminal lines. The user can select and copy text, and point at values with
+/// the mouse or the Left and Right keys.
 final class OutputPane extends ScrollPane {
-    /// Older lines are removed. The output of a command fits, with its line and some notes.
+    /// Older lines are removed. The limit fits the output of one command, its command line and some
+    /// notes.
     static final int LINES_MAX = OutputLines.LINES_MAX + 100;
 
     /// A mark is this much wider than its value, on each side.
@@ -67,7 +68,7 @@ final class OutputPane extends ScrollPane {
 
     private record Pointed(Row row, OutputValue value) {}
 
-    /// A place between two characters.
+    /// A caret position: a row, and the index of a gap between two characters.
     private record Place(int row, int index) {
         static final Place FIRST = new Place(0, 0);
         static final Comparator<Place> ORDER =
@@ -131,14 +132,14 @@ final class OutputPane extends ScrollPane {
         return List.of(some, all);
     }
 
-    /// @param onPoint gets the value that the user points at, and null when that ends
+    /// @param onPoint receives the value that the user points at, and null when the user leaves it
     void setOnPoint(Consumer<@Nullable OutputValue> onPoint) {
         this.onPoint = onPoint;
     }
 
-    /// Marks values of the lines that are shown.
+    /// Highlights values in the current lines.
     ///
-    /// @param onChoose gets an offered value that the user has clicked
+    /// @param onChoose receives an offered value that the user chooses with a click or Enter
     void mark(ValueMarks valueMarks, Consumer<OutputValue> onChoose) {
         this.valueMarks = valueMarks;
         this.onChoose = onChoose;
@@ -182,7 +183,7 @@ final class OutputPane extends ScrollPane {
         }
     }
 
-    /// Shows other lines, from their beginning.
+    /// Replaces all lines, and scrolls to the top.
     void show(List<ConsoleLine> lines) {
         remove(rows.size());
         add(lines);
@@ -191,7 +192,7 @@ final class OutputPane extends ScrollPane {
         setHvalue(0);
     }
 
-    /// Adds lines. If the end was in sight, it stays so.
+    /// Appends lines. If the last line was visible, the pane scrolls to the new end.
     void add(List<ConsoleLine> lines) {
         if (lines.isEmpty()) {
             return;
@@ -242,12 +243,12 @@ final class OutputPane extends ScrollPane {
                 .ifPresent(top -> setVvalue(Math.min(1, top / hidden)));
     }
 
-    /// @param size of the letters, in pixels
+    /// @param size the font size, in pixels
     void setLetterSize(int size) {
         column.setStyle("-fx-font-size: " + size + "px;");
     }
 
-    /// All lines.
+    /// Returns all lines, joined by line breaks.
     String text() {
         return rows.stream().map(row -> row.line.text()).collect(Collectors.joining("\n"));
     }
@@ -295,7 +296,8 @@ final class OutputPane extends ScrollPane {
         onPoint.accept(next == null ? null : next.value);
     }
 
-    /// Points at the next value, or with -1 at the previous one. At first it takes the last.
+    /// Points at the next value, or with -1 at the previous one. If no value is pointed at yet, it
+    /// starts with the last value.
     private void pointAtNext(int step) {
         List<Pointed> all =
                 rows.stream()
@@ -377,7 +379,7 @@ final class OutputPane extends ScrollPane {
         return !anchor.equals(caret);
     }
 
-    /// Copies the selection, and ends it.
+    /// Copies the selected text to the clipboard, and clears the selection.
     void copy() {
         if (hasSelection()) {
             copy(

@@ -9,13 +9,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;
 
-/// A part of the text of commands and their output, for a page outside the window.
+/// A text fragment of commands and their output, for a page outside the window.
 ///
 /// @param mark the name of its [ValueMarks.Mark] in lower case; empty for text between the values
-/// @param answer the answer that a click on it gives
-/// @param meaning of a value; empty where that would tell the answer
+/// @param answer the answer that a click on the fragment gives
+/// @param meaning the sentence that explains a value; empty for plain text, or if it would reveal
+///   the answer
 public record OutputPiece(String text, String mark, OptionalLong answer, String meaning) {
-    /// The whole text, with its line breaks.
+    /// Splits the commands and their output into fragments. Together they give the whole text,
+    /// including line breaks.
     public static List<OutputPiece> of(List<CommandOutput> outputs, ValueMarks marks) {
         List<OutputPiece> pieces = new ArrayList<>();
         for (ConsoleLine line : StepOutput.lines(outputs)) {

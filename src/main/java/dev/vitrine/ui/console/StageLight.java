@@ -25,7 +25,8 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
-/// Shows a value of a tool's output on a stage: rings around what it stands for, and a sentence.
+/// Highlights a value of a tool's output on the stage: draws rings around its subjects, and shows a
+/// sentence that explains it.
 public final class StageLight {
     private static final double RING_GAP = 4;
     private static final double BRACKET_GAP = 6;
@@ -51,13 +52,13 @@ public final class StageLight {
         StackPane.setMargin(sentence, new Insets(0, 24, 6, 24));
     }
 
-    /// @param value null for none
+    /// @param value the value to ring and explain; null removes the highlight
     public void show(@Nullable OutputValue value) {
         showAll(value == null ? List.of() : List.of(value), value);
     }
 
-    /// @param values get rings
-    /// @param explained gets the sentence; null for none
+    /// @param values the values whose subjects get rings
+    /// @param explained the value that the sentence explains; null for no sentence
     public void showAll(List<OutputValue> values, @Nullable OutputValue explained) {
         over.getChildren().remove(sentence);
         if (explained != null) {
@@ -88,7 +89,7 @@ public final class StageLight {
         return new Drawing(drawing.width(), drawing.height(), shapes, drawing.elements());
     }
 
-    /// Those whose ring runs through no text, unless all rings do.
+    /// Drops the signs whose ring would cross a label. Returns all elements if none would remain.
     private static List<DrawnElement> clear(List<DrawnElement> elements, Drawing drawing) {
         List<DrawnElement> clear =
                 elements.stream()
@@ -104,8 +105,8 @@ public final class StageLight {
         return clear.isEmpty() ? elements : clear;
     }
 
-    /// The bracket of a lag is the upper edge of its element, so its ring also takes in the
-    /// offsets, if they are above it.
+    /// Returns the bounds of an element's ring. The bracket of a lag is the upper edge of its
+    /// element, so that ring also encloses the offset labels, if they are above it.
     private static Box ring(DrawnElement element, Drawing drawing) {
         Box box = element.bounds().inset(-RING_GAP);
         if (element.value() instanceof SignMeaning meaning
@@ -127,7 +128,8 @@ public final class StageLight {
         return box;
     }
 
-    /// The elements that a value stands for: its sign if the stage has it, otherwise its things.
+    /// Returns the elements to ring for a value: its sign if the stage shows it, otherwise the
+    /// elements of its subjects.
     static List<DrawnElement> lit(OutputValue value, List<DrawnElement> all) {
         List<Subject> things = ValueMeaning.things(value);
         Sign sign = ValueMeaning.sign(value);
@@ -144,7 +146,8 @@ public final class StageLight {
                 : signs;
     }
 
-    /// If the stage is too small to show a thing, the card or frame around it stands for it.
+    /// Returns the elements that show a subject. If the stage is too small to show it, the
+    /// enclosing card or frame represents it.
     private static List<DrawnElement> of(Subject thing, List<DrawnElement> all) {
         List<DrawnElement> found =
                 having(all, shown -> shown.equals(thing) || isPart(shown, thing));
@@ -154,7 +157,7 @@ public final class StageLight {
         return switch (thing) {
             case Subject.OfReplica(String topic, int partition, int node) -> {
                 List<DrawnElement> broker = of(new Subject.OfNode(node), all);
-                // The picture by topics has no brokers.
+                // The layout by topics shows no brokers.
                 yield broker.isEmpty()
                         ? of(new Subject.OfPartition(topic, partition), all)
                         : broker;

@@ -16,12 +16,12 @@ public final class StepOutput {
     /// About seven lines. The stage needs the rest of the window.
     private static final double HEIGHT_MAX = 190;
 
-    /// The sizes of its letters. A line that is too long for the smallest ones scrolls.
+    /// The range of the font size, in pixels. A line that is too long at the smallest size scrolls.
     private static final int LETTER_MIN = 15;
 
     private static final int LETTER_MAX = 18;
 
-    /// The width of a letter, as a share of its size.
+    /// The width of a character, as a fraction of the font size.
     private static final double LETTER_WIDTH = 0.6;
 
     /// The border and the padding on both sides.
@@ -29,8 +29,9 @@ public final class StepOutput {
 
     private StepOutput() {}
 
-    /// @param width the room for the largest letters that fit; 0 for the letters of the console
-    /// @param choose gets the answer whose value the student has clicked
+    /// @param width the available width in pixels, which determines the font size; 0 for the
+    ///   console's font size
+    /// @param choose receives the answer whose value the student has clicked
     public static Node of(LessonModel model, double width, LongConsumer choose) {
         List<ConsoleLine> lines = lines(model.references().outputsProperty().get());
         ShownQuestion asked = model.questionProperty().get();
@@ -53,7 +54,7 @@ public final class StepOutput {
         return pane;
     }
 
-    /// The same lines as plain text.
+    /// Returns the commands and their output as lines of plain text.
     public static List<String> texts(List<CommandOutput> outputs) {
         return lines(outputs).stream().map(ConsoleLine::text).toList();
     }

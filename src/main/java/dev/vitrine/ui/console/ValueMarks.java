@@ -16,19 +16,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 
-/// Which values in the output of a step stand out: the answers to its question, and the values that
-/// its text refers to.
+/// Decides which values in the output of a step are highlighted: the answers to its question, and
+/// the values that its text refers to.
 ///
-/// @param references those of the text that the student reads
+/// @param references the references in the text that the student reads
 /// @param asked null for no question
-/// @param selected the answer that the student has selected and not given yet
+/// @param selected the answer that the student has selected but not submitted yet
 public record ValueMarks(
         List<Reference> references, @Nullable ShownQuestion asked, @Nullable Long selected) {
     enum Mark {
         NONE,
-        /// A click on it gives an answer.
+        /// A click on the value answers the question.
         OFFERED,
-        /// The student has chosen it, or the text refers to it.
+        /// The student has chosen the value, or the text refers to it.
         LIT,
         RIGHT,
         WRONG
@@ -58,8 +58,8 @@ public record ValueMarks(
                 : Mark.NONE;
     }
 
-    /// The part of a value that has the mark. Where a text says who took over, that is the first of
-    /// the replicas.
+    /// Returns the part of a value to highlight. That is the whole value, or only the first broker
+    /// of a replica list if the text refers to the broker that took over.
     OutputValue marked(OutputValue value) {
         List<Integer> replicas = value.numbers(Field.REPLICAS);
         if (value.field() != Field.REPLICAS
@@ -77,7 +77,7 @@ public record ValueMarks(
         return new OutputValue(value.from(), to, Field.REPLICAS, row);
     }
 
-    /// The values whose things have a ring on the stage.
+    /// Returns the values whose subjects get a ring on the stage.
     public List<OutputValue> lit(List<CommandOutput> outputs) {
         return outputs.stream()
                 .flatMap(output -> output.values().stream())

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// What a value in a tool's output means. It is true of the moment at which the tool printed it.
+/// Explains a value in a tool's output, and maps it to subjects and signs on the stage. An
+/// explanation describes the moment at which the tool printed the value.
 final class ValueMeaning {
     private ValueMeaning() {}
 
@@ -138,7 +139,7 @@ final class ValueMeaning {
         };
     }
 
-    /// What the value stands for on the stage.
+    /// Returns the subjects on the stage that the value stands for.
     static List<Subject> things(OutputValue at) {
         String topic = at.get(Field.TOPIC);
         Subject group = new Subject.OfGroup(at.get(Field.GROUP));
@@ -172,7 +173,7 @@ final class ValueMeaning {
         return at.numbers(Field.BROKER).stream().<Subject>map(Subject.OfNode::new).toList();
     }
 
-    /// Whether a phrase refers to the sign on the stage that shows this value.
+    /// Whether the reference names the sign that shows this value on the stage.
     static boolean isNamed(OutputValue at, Reference reference) {
         Sign sign =
                 switch (at.field()) {
@@ -191,7 +192,8 @@ final class ValueMeaning {
                                 thing instanceof Subject.OfNode || OutputSpot.isAbout(at, thing));
     }
 
-    /// The sign of the value at its things; null if it stands for the things themselves.
+    /// Returns the sign that shows the value at its subjects; null if the value stands for the
+    /// subjects themselves.
     static @Nullable Sign sign(OutputValue at) {
         return switch (at.field()) {
             case CURRENT_OFFSET, NEW_OFFSET -> Sign.COMMITTED;

@@ -19,21 +19,24 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/// Plays lessons without any input. It waits for as long as a student would read, and then makes
-/// the next input of its [AutoScript]. On the JavaFX thread.
+/// Plays lessons unattended. Waits for as long as a student would read, and then makes the next
+/// input of its [AutoScript]. Use it only on the JavaFX thread.
 public final class AutoPlay {
-    /// A loop resumes when nobody has made an input for this long.
+    /// A paused loop resumes after this time without user input.
     private static final long IDLE_MS = 30_000;
 
-    /// @param lessons in their order; none for those of a teacher's course, or only the present one
-    /// @param loops whether the first one follows the last
+    /// The playlist of *Auto*.
+    ///
+    /// @param lessons in playing order; empty to play the open teacher's course, or else only the
+    ///   current lesson
+    /// @param loops whether the first lesson follows the last
     public record Programme(List<Path> lessons, boolean loops) {
         static final Programme NONE = new Programme(List.of(), false);
     }
 
     /// The parts of the window around the lesson.
     public interface Room {
-        /// Whether the title of the lesson covers a lecture.
+        /// Whether the lesson's title page covers the view in a lecture.
         BooleanProperty titleShownProperty();
 
         /// Whether the cluster and its picture stand still.
@@ -45,7 +48,7 @@ public final class AutoPlay {
         /// @param then runs if the student agrees to lose the moves of a puzzle
         void askToDiscardMoves(Runnable then);
 
-        /// The lessons of the teacher's course that is open; none for Vitrine's.
+        /// The lessons of the open teacher's course; empty for Vitrine's own course.
         List<Path> lessonsOfCourse();
     }
 
@@ -75,7 +78,7 @@ public final class AutoPlay {
 
     private long dueMs;
 
-    /// The step at which an input has paused it.
+    /// The lesson, chapter and step at which user input paused the playback.
     private List<?> pausedAt = List.of();
 
     private boolean holdsTime;
@@ -105,13 +108,13 @@ public final class AutoPlay {
         model.lessonProperty().subscribe((_, _) -> auto.announcementProperty().set(""));
     }
 
-    /// Begins with the lesson that is playing.
+    /// Starts the playback with the current lesson.
     public void start(Programme wanted) {
         programme = wanted;
         auto.stateProperty().set(State.PLAYING);
     }
 
-    /// @param share of the usual waiting times, for tests
+    /// @param share the factor for all waiting times; for tests
     public void setPace(double share) {
         pace = share;
     }
@@ -145,7 +148,9 @@ public final class AutoPlay {
         }
     }
 
-    /// @return the milliseconds that are left of the wait with this key
+    /// Starts a new countdown if the key has changed.
+    ///
+    /// @return the milliseconds that are left of the countdown
     private long countDown(List<?> key, long waitMs, long nowMs) {
         if (!key.equals(awaited)) {
             awaited = key;
@@ -224,7 +229,8 @@ public final class AutoPlay {
         }
     }
 
-    /// Nobody is there to answer a question, and the visitor may have left the programme.
+    /// Resumes without asking, because nobody is there to confirm. Restarts the programme if the
+    /// visitor has opened a lesson outside it.
     private void resumeLoop() {
         auto.stateProperty().set(State.PLAYING);
         if (lessons.playing().filter(programme.lessons::contains).isEmpty()) {
@@ -252,7 +258,7 @@ public final class AutoPlay {
         }
     }
 
-    /// A file that has become invalid is left out.
+    /// Starts the first valid lesson after `index`. Switches *Auto* off if there is none.
     private void startAfter(List<Path> all, int index) {
         for (int i = index + 1;
                 i <= index + all.size() && (i < all.size() || programme.loops);

@@ -43,22 +43,26 @@ final class AutoScript {
     /// The time to think about a question.
     private static final long THINK_MS = 4_000;
 
-    /// A lesson that needs more repairs than this is given up.
+    /// *Auto* gives up a lesson that needs more repairs than this.
     private static final int REPAIRS_MAX = 5;
 
-    /// A solution that has not won so long after its last move is given up. In the cluster's time.
+    /// *Auto* gives up a solution that has not won this long after its last move. In the cluster's
+    /// time.
     private static final long GOAL_MS_MAX = Wait.WITHIN_MS_MAX;
 
     private static final long NOT_YET = -1;
 
     enum Kind {
         QUESTION,
-        /// The cluster stands still before it, so that the pauses of a solution stay exact.
+        /// The cluster's time is frozen before a move, so that the pauses of a solution stay exact.
         PUZZLE_MOVE,
         OTHER
     }
 
-    /// @param key differs from the key of the input before
+    /// One input of *Auto*.
+    ///
+    /// @param key identifies the input, and differs from the key of the previous one
+    /// @param readMs the reading time before the input
     /// @param announcement the sentence that the view shows before the input; empty for none
     record Input(Kind kind, List<?> key, long readMs, String announcement, Runnable action) {
         Input(List<?> key, long readMs, Runnable action) {
@@ -75,15 +79,15 @@ final class AutoScript {
     private final Runnable startNext;
     private int repairs;
 
-    /// The moves of a puzzle that it has made.
+    /// The number of puzzle moves that *Auto* has made.
     private int moves;
 
-    /// When it made the last move, or began to wait for the first one. In the cluster's time.
+    /// When *Auto* made the last move, or began to wait for the first move. In the cluster's time.
     private long movedAtMs = NOT_YET;
 
     private boolean isGoalRead;
 
-    /// @param titleShown whether the title of the lesson covers a lecture
+    /// @param titleShown whether the lesson's title page covers the view in a lecture
     /// @param startNext runs after the end of a lesson
     AutoScript(
             LessonModel model,
@@ -120,7 +124,7 @@ final class AutoScript {
         return LOOK_MS + (all.isEmpty() ? 0 : WORD_MS * all.split("\\s+", -1).length);
     }
 
-    /// Empty while the lesson acts, or waits for its cluster.
+    /// Returns the next input; empty while the lesson runs actions or waits for its cluster.
     Optional<Input> next() {
         Lesson lesson = model.lessonProperty().get();
         Phase phase = model.phaseProperty().get();
@@ -195,7 +199,8 @@ final class AutoScript {
                 });
     }
 
-    /// The text of a turn asks the student to press something, so *Auto* names the actions.
+    /// Returns a sentence that names the turn's actions. The turn's own text does not fit *Auto*,
+    /// because it asks the student to press a button.
     private String sentenceOf(@Nullable Turn turn) {
         return turn == null
                 ? ""
@@ -218,7 +223,8 @@ final class AutoScript {
         };
     }
 
-    /// The settings of the solution are chosen one after the other.
+    /// Returns the next input in a challenge: read the goal, apply the solution's settings one by
+    /// one, then run the test.
     private Optional<Input> ofChallenge(Lesson lesson) {
         ChallengeModel test = model.challenge();
         return switch (test.stateProperty().get()) {
@@ -243,7 +249,8 @@ final class AutoScript {
         };
     }
 
-    /// The goal is read before the first announcement replaces it.
+    /// Returns a pause for reading the goal, before the first announcement replaces it. Empty once
+    /// the goal has been read.
     private Optional<Input> goal(String text) {
         return isGoalRead
                 ? Optional.empty()
@@ -274,7 +281,8 @@ final class AutoScript {
         return Optional.empty();
     }
 
-    /// The moves of the first solution, with their pauses.
+    /// Returns the next input in a puzzle. Plays the moves of the first solution, with their
+    /// pauses.
     private Optional<Input> ofPuzzle(Lesson lesson) {
         PuzzleAttempt.Phase phase = model.puzzle().stateProperty().get().phase();
         List<Puzzle.Move> all = new PuzzleLessons(lesson).puzzle().solutions().getFirst().moves();

@@ -9,8 +9,8 @@ import dev.vitrine.ui.course.ProgressEvent.StepReached;
 import dev.vitrine.ui.course.ProgressEvent.Tested;
 import dev.vitrine.ui.model.AutoModel;
 
-/// Knows which steps *Auto* has played, and so which achievements are the student's. A challenge
-/// and each half of a puzzle count as one step. On the JavaFX thread.
+/// Tracks which steps *Auto* has played, so that only the student's own achievements count. A
+/// challenge and each half of a puzzle count as one step. Use it only on the JavaFX thread.
 final class AutoWork {
     private final AutoModel auto;
     private boolean isStepPlayed;
@@ -20,7 +20,7 @@ final class AutoWork {
         this.auto = auto;
     }
 
-    /// A lesson, a challenge or a half of a puzzle starts.
+    /// Call it when a lesson, a challenge or a half of a puzzle starts.
     void reset() {
         auto.playedStepsProperty().set(0);
         beginStep();
@@ -49,7 +49,7 @@ final class AutoWork {
 
     /// Call it once for each achievement, in order.
     ///
-    /// @return whether it is the student's
+    /// @return whether the achievement counts for the student
     boolean attribute(Achievement achievement) {
         return switch (achievement) {
             // Auto gives no answers, and runs no program.

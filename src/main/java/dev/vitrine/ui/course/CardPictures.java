@@ -26,16 +26,16 @@ import java.util.Queue;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/// The pictures on the cards of the course. Vitrine's lessons come with a recording. Any other
-/// lesson is played in the background when its card is first seen, one at a time. For the JavaFX
-/// thread.
+/// Provides the pictures for the lesson cards of the course. Vitrine's lessons come with a
+/// recording. Other lessons are played in the background, one at a time, when their card first
+/// becomes visible. Use it only on the JavaFX thread.
 public final class CardPictures implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CardPictures.class);
 
     /// How long a closing window waits for the cluster to end and to delete its files.
     private static final Duration END_TIMEOUT = Duration.ofSeconds(5);
 
-    /// @param text the lesson as a file, which changes when its author edits it
+    /// @param text the serialised lesson. It is the cache key, because it changes with each edit
     private record Read(Lesson lesson, String text) {}
 
     private record Request(Read read, BooleanSupplier isWanted, Consumer<CardPicture> then) {}
@@ -45,7 +45,7 @@ public final class CardPictures implements AutoCloseable {
     private final Commands commands;
     private final Queue<Request> waiting = new ArrayDeque<>();
 
-    /// By [Read#text]; empty for a lesson that could not be played.
+    /// The cache of recorded stages, by [Read#text]; empty for a lesson that could not be played.
     private final Map<String, Optional<RecordedStage>> played = new HashMap<>();
 
     /// Null while no lesson is played.
@@ -59,12 +59,14 @@ public final class CardPictures implements AutoCloseable {
         this.commands = commands;
     }
 
-    /// Whether the picture of a lesson is there at once.
+    /// Whether the lesson has a stored recording, so that it need not be played for its picture.
     public boolean isStored(Path file) {
         return stored.hasRunOf(file);
     }
 
-    /// @param isWanted whether it is still worth playing the lesson
+    /// Loads the picture of a lesson asynchronously.
+    ///
+    /// @param isWanted whether the picture is still needed; checked before the lesson is played
     /// @param then receives the picture, if the lesson has one
     public void read(Path file, BooleanSupplier isWanted, Consumer<CardPicture> then) {
         LessonLibrary library = lessons.library();
@@ -87,7 +89,7 @@ public final class CardPictures implements AutoCloseable {
         return new Read(lesson, LessonWriter.write(lesson));
     }
 
-    /// @param stage what [CardRecorder] has recorded of the lesson
+    /// @param stage the state that [CardRecorder] has recorded for the lesson
     public static CardPicture of(Lesson lesson, RecordedStage stage) {
         Lesson shown = CardRecorder.played(lesson);
         StepNeeds needs =
@@ -137,7 +139,7 @@ public final class CardPictures implements AutoCloseable {
         return Optional.empty();
     }
 
-    /// Blocks until a lesson that is being played has ended.
+    /// Interrupts the lesson that is being played, and waits a limited time for its thread to end.
     @Override
     public void close() {
         isClosed = true;

@@ -21,11 +21,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// Plays a lesson up to the step that its card shows, and records that. Nobody changes a challenge,
-/// and an exercise ends before the student's program starts.
+/// Plays a lesson up to the step that its card shows, and records the run. A challenge keeps its
+/// initial settings, and an exercise ends before the student's program starts.
 public final class CardRecorder implements Audience {
 
-    /// Larger batches would take long to read. Their records are squares on the card.
+    /// Larger batches are not stored, because they would take long to read. The card draws their
+    /// records as squares.
     private static final int BATCH_BYTES_MAX = 16_384;
 
     /// Events about requests and the quorum. A card shows none of them.
@@ -42,7 +43,8 @@ public final class CardRecorder implements Audience {
         this.played = played;
     }
 
-    /// What is played for the card of a lesson. The card shows the result of its last step.
+    /// Returns the shortened lesson that is played for the card. The card shows the result of its
+    /// last step.
     public static Lesson played(Lesson lesson) {
         String named = lesson.wording().card().step();
         List<Step> first = lesson.chapters().getFirst().steps();
@@ -85,7 +87,8 @@ public final class CardRecorder implements Audience {
                 null);
     }
 
-    /// @return empty if the lesson stops before that step. The caller closes the recording
+    /// @return the recording, which the caller must close; empty if the lesson stops before the
+    ///   card's step
     public static Optional<Recording> record(Lesson lesson) throws InterruptedException {
         try (LiveLesson played = LiveLesson.record(played(lesson))) {
             CardRecorder recorder = new CardRecorder(played);

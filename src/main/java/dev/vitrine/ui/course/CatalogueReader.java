@@ -69,7 +69,7 @@ record CatalogueReader(LessonLibrary from, Consumer<String> errors) {
         return new Catalogue(title(), parts, questions(), plans());
     }
 
-    /// [#sections] shows an error in its file.
+    /// Returns no questions if the file is invalid. [#sections] reports that error.
     private List<CourseQuestion> questions() {
         try {
             return from.questions();
@@ -90,7 +90,7 @@ record CatalogueReader(LessonLibrary from, Consumer<String> errors) {
         }
     }
 
-    /// [LessonList] shows an error in its files.
+    /// Returns an empty glossary if its files are invalid. [LessonList] reports that error.
     private Glossary glossary() {
         try {
             return from.glossary();
@@ -109,7 +109,7 @@ record CatalogueReader(LessonLibrary from, Consumer<String> errors) {
         }
     }
 
-    /// [#sections] shows an error in its file.
+    /// Returns an empty title if the file is invalid. [#sections] reports that error.
     private String title() {
         try {
             return from.title();
@@ -156,7 +156,7 @@ record CatalogueReader(LessonLibrary from, Consumer<String> errors) {
         }
     }
 
-    /// In English and in the lesson's language.
+    /// Returns the names of the terms, in English and in the lesson's language.
     private static List<String> names(List<GlossaryTerm> introduced, Glossary terms) {
         return introduced.stream()
                 .flatMap(term -> Stream.of(term.word(), terms.name(term)))

@@ -30,8 +30,8 @@ import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 
-/// A challenge in the window. Waits until the student wants the test, and shows what the test
-/// finds.
+/// Connects the player of a challenge to the window. Waits until the student starts the test, and
+/// shows the test's results.
 final class ChallengePlay extends ForwardingAudience {
     private final LessonPlay lesson;
     private final Session session;
@@ -41,8 +41,8 @@ final class ChallengePlay extends ForwardingAudience {
     private final RecordFlow flow;
     private final Player player;
 
-    /// Null unless it is the second half of a puzzle. That test skips idle time, and does not wait
-    /// for the picture.
+    /// Null unless this challenge is the second half of a puzzle. A puzzle's test skips idle time,
+    /// and does not wait for the picture.
     private final @Nullable Puzzle puzzle;
 
     private final BlockingQueue<Boolean> test = new ArrayBlockingQueue<>(1);
@@ -50,15 +50,15 @@ final class ChallengePlay extends ForwardingAudience {
     /// Only used on the player's thread.
     private boolean hasFailed;
 
-    /// The state at the start of the newest step, which is a move in a puzzle.
+    /// The snapshot at the start of the newest step, which is a move in a puzzle.
     private volatile Snapshot atLastMove = Snapshot.EMPTY;
 
-    /// Null before the student may change something.
+    /// Null until the student may change settings.
     private volatile @Nullable ChallengeSettings settings;
 
-    /// @param lesson shows what is not special to challenges
+    /// @param lesson handles the events that are not specific to challenges
     /// @param before the values that the student has chosen in an earlier attempt, by
-    ///   [ChangeableSetting#key]. With any, the test starts at once
+    ///   [ChangeableSetting#key]. If it is not empty, the test starts at once
     ChallengePlay(
             LessonPlay lesson,
             Session session,
@@ -98,7 +98,8 @@ final class ChallengePlay extends ForwardingAudience {
 
     // ---- commands, on their thread -------------------------------------------------------------
 
-    /// Gives a setting another value.
+    /// Runs the actions that give a setting a new value. Does nothing before the student may change
+    /// settings.
     void change(ChangeableSetting setting, String value) {
         ChallengeSettings known = settings;
         if (known != null) {
@@ -154,14 +155,14 @@ final class ChallengePlay extends ForwardingAudience {
     @Override
     public void awaitContinue() {}
 
-    /// The sentence before keeps its colours until the picture has caught up.
+    /// Waits for the picture first, so that the previous sentence keeps its colours until then.
     @Override
     public void onReferences(List<Reference> references) {
         awaitPicture();
         lesson.onReferences(references);
     }
 
-    /// The picture is late. It must not show an event after its sentence.
+    /// Waits for the delayed picture first, so that a sentence never appears before its event.
     @Override
     public void onNarration(String words) {
         awaitPicture();
@@ -180,7 +181,7 @@ final class ChallengePlay extends ForwardingAudience {
         lesson.show(() -> challenge.eventProperty().set(waits));
     }
 
-    /// Nothing is repaired: what the student has changed is what the test is about.
+    /// Never repairs the cluster, because the test must judge the student's changes.
     @Override
     public boolean awaitRepair(String missing, List<Action> repairs) {
         return false;

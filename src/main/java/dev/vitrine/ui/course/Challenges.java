@@ -15,7 +15,8 @@ import dev.vitrine.ui.run.RunFiles;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/// Runs what the student does in a challenge. All methods are for the JavaFX thread.
+/// Runs the student's commands in a challenge: change a setting, run the test, try again and save
+/// the run. All methods are for the JavaFX thread.
 public final class Challenges {
     private final Sessions sessions;
     private final ChallengeModel model;
@@ -36,7 +37,7 @@ public final class Challenges {
         this.files = files;
     }
 
-    /// Gives a setting another value. If that is not possible, shows why, and the old value.
+    /// Changes a setting. On failure, shows the error and restores the old value in the view.
     public void change(ChangeableSetting setting, String value) {
         if (model.isToBeRepeated()) {
             model.setValue(setting.key(), value);
@@ -63,7 +64,8 @@ public final class Challenges {
                 });
     }
 
-    /// Shows the values that were changed with the usual buttons of the window.
+    /// Reads the settings from the cluster again, because the window's ordinary controls can change
+    /// them too.
     public void refresh() {
         ChallengePlay play = sessions.challenge();
         if (play != null && model.stateProperty().get() == State.CHANGING) {
@@ -78,7 +80,7 @@ public final class Challenges {
         }
     }
 
-    /// Tests another cluster with the settings that the student has chosen.
+    /// Repeats the test on a new cluster, with the settings that the student has chosen.
     public void tryAgain() {
         Lesson lesson = model.lessonProperty().get();
         if (lesson != null) {
@@ -86,7 +88,8 @@ public final class Challenges {
         }
     }
 
-    /// Saves the run of a solved challenge. Its title says what was solved, and how.
+    /// Saves the run of a solved challenge. The run's title names the challenge and the chosen
+    /// settings.
     public void saveRun() {
         Lesson lesson = model.lessonProperty().get();
         if (lesson != null) {

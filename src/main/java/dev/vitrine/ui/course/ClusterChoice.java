@@ -15,10 +15,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/// The setup of the window's clusters: what the command line says, and the port that the user chose
-/// in the window. Only that choice is stored. On the JavaFX thread.
+/// The setup of the window's clusters: the command line options, and the port that the user chose
+/// in the window. Only the port choice is stored. Use it only on the JavaFX thread.
 public final class ClusterChoice {
-    /// Skipped settings that a message names. The terminal has all of them.
+    /// The maximum number of skipped settings that a message names. The terminal lists all of them.
     private static final int NAMED_MAX = 24;
 
     /// A longer message would cover the stage.
@@ -33,7 +33,7 @@ public final class ClusterChoice {
     /// Whether free play has not started yet.
     private boolean isFirstStart = true;
 
-    /// @param asked a port in it overrides the stored one
+    /// @param asked the setup from the command line; its port overrides the stored choice
     public ClusterChoice(ClusterSetup asked, WindowPreferences preferences) {
         this.preferences = preferences;
         boolean takesStored = asked.port().isEmpty() && !hasKafkaPortForOthers(asked);
@@ -77,7 +77,7 @@ public final class ClusterChoice {
                 running.loginBootstrap());
     }
 
-    /// Tells the user what matters most about a cluster that has started.
+    /// Shows at most one notification about a started cluster, choosing the most important message.
     void announce(Session started, Notifications notifications) {
         // A lesson has its own nodes and settings.
         boolean tellsOfFile = isFirstStart && started.player().isEmpty();
@@ -111,7 +111,8 @@ public final class ClusterChoice {
         isFirstStart &= !tellsOfFile;
     }
 
-    /// Where the cluster differs from the user's file, and then the harmless settings.
+    /// Returns the sentences about the user's settings file: first where the cluster differs from
+    /// it, then the harmless settings that were skipped.
     String aboutFile() {
         List<String> sentences = new ArrayList<>();
         setup.notices().forEach(notice -> sentences.add(say(notice)));

@@ -20,8 +20,9 @@ import javafx.scene.shape.Rectangle;
 import java.util.List;
 import java.util.Optional;
 
-/// What replaces the stage while a diagnosis hides it: Kafka's metrics and Kafka's commands. Unlike
-/// the metrics of free play, these do not name what changed them. On the JavaFX thread.
+/// The pane that replaces the stage while a diagnosis hides it. It offers Kafka's metrics and a
+/// console for Kafka's commands. Unlike in free play, the metrics do not name the cause of a
+/// change. Use it only on the JavaFX thread.
 final class DiagnosisDesk extends VBox {
     private static final double GAP = 8;
 

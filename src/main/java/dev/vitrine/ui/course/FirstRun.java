@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// Starts what the window opens with: a file, a lesson, the first screen or free play.
+/// Opens the window's initial content: a file, a lesson, the first screen or free play.
 public record FirstRun(
         Lessons lessons,
         LessonList list,
@@ -63,7 +63,7 @@ public record FirstRun(
                 });
     }
 
-    /// The user may have chosen something else while the file was being read.
+    /// Starts free play, unless the user has entered another mode while the file was being read.
     private void playFreelyUnlessBegun() {
         if (freePlay.modes().current() instanceof Mode.None) {
             freePlay.start();
@@ -75,8 +75,9 @@ public record FirstRun(
         preferences.layout(layout.isShown() || isPuzzle ? Layout.LESSONS : Layout.EXPLORE);
     }
 
-    /// Opens the first screen, unless the user wants to explore. A user who comes back, or opens a
-    /// course, sees the course in front of it.
+    /// Opens the first screen, unless the user prefers free play. For a returning user or a
+    /// teacher's course, the course page opens in front of it. Returns whether the first screen was
+    /// opened.
     private boolean welcomes(StartOptions options) {
         boolean hasOwnCourse = !list.library().courseId().isEmpty();
         boolean explores =

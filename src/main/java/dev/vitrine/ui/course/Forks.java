@@ -103,7 +103,7 @@ public record Forks(
                 });
     }
 
-    /// Reads the recording, so it is not for the JavaFX thread.
+    /// Blocks while it reads the recording. Do not call it on the JavaFX thread.
     static SessionReplay replay(Origin origin, Script script) {
         return SessionReplay.of(script.topology(), script.actionLog(), origin.ms(), past(origin));
     }

@@ -7,17 +7,18 @@ import dev.vitrine.run.WatchedRun;
 import dev.vitrine.run.saved.StoredCluster;
 import dev.vitrine.ui.model.StartingPoint;
 
-/// The ways into free play. Each one ends the current mode. On the JavaFX thread.
+/// The entry points of free play. Each one ends the current mode. Use it only on the JavaFX thread.
 public record FreePlay(Modes modes, Sessions sessions) {
 
-    /// Starts the usual cluster.
+    /// Starts free play with the default cluster.
     public void start() {
         modes.enter(new Mode.FreePlay(), sessions::playFreely);
     }
 
     /// Starts a new cluster.
     ///
-    /// @param change what that cluster needs. It runs only if the old one may end
+    /// @param change prepares the settings of the new cluster. It does not run if the user keeps
+    ///   the old cluster
     public void start(StartingPoint start, Runnable change) {
         modes.enter(
                 new Mode.FreePlay(),
@@ -32,9 +33,9 @@ public record FreePlay(Modes modes, Sessions sessions) {
         start(sessions.startingPoint(), () -> sessions.setTimings(timings));
     }
 
-    /// Leaves any other mode. Free play goes on as it is.
+    /// Enters free play. If free play is the current mode, it keeps its cluster.
     ///
-    /// @param then runs unless the user keeps the running cluster
+    /// @param then runs unless the user refuses to end the running cluster
     public void explore(Runnable then) {
         if (modes.current() instanceof Mode.FreePlay) {
             then.run();
@@ -53,12 +54,14 @@ public record FreePlay(Modes modes, Sessions sessions) {
         modes.enter(new Mode.FreePlay(), () -> sessions.continueWith(stored));
     }
 
-    /// Shows a run from a file. The caller has asked the user before it read the file.
+    /// Shows a run from a file, without confirmation. The caller must ask the user before it reads
+    /// the file.
     public void show(Recording run) {
         modes.enterNow(new Mode.FreePlay(), () -> sessions.show(run));
     }
 
-    /// Shows a cluster that somebody else runs. The caller has asked the user before it connected.
+    /// Shows an external cluster, without confirmation. The caller must ask the user before it
+    /// connects.
     public void watch(WatchedRun run, EventHub hub) {
         modes.enterNow(new Mode.FreePlay(), () -> sessions.watch(run, hub));
     }

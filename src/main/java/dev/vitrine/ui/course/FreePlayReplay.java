@@ -12,7 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// Follows the replay of free play up to a fork. Called on the player's thread.
+/// Listens to the replay of free play up to a fork, and collects the differences from the original
+/// run. Called on the player's thread.
 final class FreePlayReplay implements Audience {
     private final SessionReplay replay;
     private final Consumer<List<String>> arrived;

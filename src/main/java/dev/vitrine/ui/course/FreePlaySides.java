@@ -46,13 +46,15 @@ public record FreePlaySides(Forks forks, RunView view, Modes modes, AddPopovers 
                         script,
                         sides,
                         () -> {
-                            // The first screen is free play from now on.
+                            // If the run began as the first screen, it counts as free play from now
+                            // on.
                             origin.branch().setScript(script);
                             modes.enterNow(new Mode.FreePlay(), () -> {});
                         }));
     }
 
-    /// Says why if the run cannot be repeated up to the shown moment.
+    /// Passes the shown moment and the run's script to the callback. If the run cannot be replayed
+    /// up to that moment, tells the user why instead.
     private void atShownMoment(BiConsumer<Origin, Script> then) {
         OptionalLong past = view.travel().pastMs();
         if (modes.current() instanceof Mode.InLesson || modes.current() instanceof Mode.Challenge) {

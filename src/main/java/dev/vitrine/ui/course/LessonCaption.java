@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.Set;
 
-/// The sentence on a lesson's stage that says what just happened and why. It has only the findings
-/// and news that the lesson has explained, and news stay for some seconds.
+/// Chooses the caption on a lesson's stage, which says what just happened and why. It uses only
+/// findings and news whose terms the lesson has explained. News disappear after some seconds.
 final class LessonCaption {
     private static final long SHOWN_MS = 9_000;
 
@@ -23,22 +23,24 @@ final class LessonCaption {
     private final FindingsFeed findings = new FindingsFeed();
     private @Nullable Headline headline;
 
-    /// The number of the newest change that had news, and of the news on the stage.
+    /// The sequence numbers of the newest news, and of the news on the stage.
     private long newestSeq = -1;
 
     private long shownSeq = -1;
 
-    /// What happened before this change is no news.
+    /// News with a lower sequence number are ignored.
     private long newsFrom = Long.MIN_VALUE;
 
     private long shownAtMs = Long.MIN_VALUE / 2;
 
-    /// Everything up to now is no news.
+    /// Clears the caption, and ignores all news up to now.
     void forget() {
         newsFrom = newestSeq + 1;
         headline = null;
     }
 
+    /// Chooses the caption for a new snapshot.
+    ///
     /// @param known the terms that are explained; null for all
     /// @param isFree whether the student acts without a step. Then no text of the lesson explains a
     ///   refusal, or why nothing happens
@@ -85,7 +87,7 @@ final class LessonCaption {
         };
     }
 
-    /// Null when there is nothing to say.
+    /// Null if there is no caption, or its news has expired.
     @Nullable Headline shown(long frameMs) {
         return headline != null && (headline.finding() != null || frameMs - shownAtMs < SHOWN_MS)
                 ? headline

@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 /// Decides which episodes the lesson view plays, and what its caption says about them.
 public final class LessonEpisodes {
 
-    /// The room that the row of phases takes from the caption, and the mean width of a letter
-    /// there.
+    /// The width that the row of phases takes from the caption, and the mean width of a character
+    /// in the caption. In pixels.
     private static final double ROW_WIDTH = 520;
 
     private static final double LETTER_WIDTH = 7;
@@ -35,7 +35,8 @@ public final class LessonEpisodes {
         this.player = view.travel().episodes();
         model.stepProperty().subscribe(player::forgetLast);
         model.chapterProperty().subscribe(player::forgetLast);
-        // The lesson goes on, or a puzzle has its verdict. Both are about the present.
+        // Skip the episode when the lesson continues or a puzzle gets its verdict. Both refer to
+        // the current state.
         model.promptProperty()
                 .subscribe(() -> {
                     if (player.isReplay()) {
@@ -49,7 +50,7 @@ public final class LessonEpisodes {
         return player;
     }
 
-    /// The cluster's newest state, also while the picture is late.
+    /// The cluster's newest snapshot, even while the picture lags behind.
     Snapshot newest() {
         return view.model().snapshot();
     }
@@ -58,8 +59,8 @@ public final class LessonEpisodes {
         view.holdEpisodes(isHeld);
     }
 
-    /// A lesson plays the episodes that its steps cause, once it has explained their terms. A
-    /// challenge is about its result.
+    /// Whether the view plays this episode. A lesson plays the episodes that its steps cause, once
+    /// it has explained their terms. A challenge plays none, because only its result matters.
     public boolean plays(Episode episode) {
         Lesson lesson = model.lessonProperty().get();
         boolean isSettingUp =
@@ -82,14 +83,16 @@ public final class LessonEpisodes {
         return (known == null || known.contains(Term.CONSUMER_GROUP)) && hasSeveralMembers(episode);
     }
 
-    /// A consumer that is alone in its group shares nothing, so its start and its end are no topic.
+    /// Whether the group has several members, now or in the shown snapshot. A single consumer
+    /// shares no partitions, so its rebalances are not worth showing.
     private boolean hasSeveralMembers(Episode episode) {
         GroupView group = newest().group(episode.group());
         GroupView before = player.shown().snapshot().group(episode.group());
         return Stream.of(group, before).anyMatch(each -> each != null && each.members().size() > 1);
     }
 
-    /// The caption of the phase on the screen. Its second sentence needs a wide stage.
+    /// The caption of the shown phase. It includes the second sentence only if that fits in `width`
+    /// pixels.
     Optional<String> caption(double width) {
         Set<Term> known = model.termsProperty().get();
         return player.text()

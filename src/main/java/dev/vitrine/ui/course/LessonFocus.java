@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// Shows what a step of a lesson points at: selection, zoom level, tab, highlights. The user can
-/// change all of it until the next step. On the JavaFX thread.
+/// Applies a step's view directive to the window: selection, zoom level, tab and highlights. The
+/// user can override all of these until the next step. Use it only on the JavaFX thread.
 public final class LessonFocus {
     private final WindowModel model;
     private final StageLayout layout;
@@ -54,7 +54,8 @@ public final class LessonFocus {
         stage.pointOut(directive.highlighted());
     }
 
-    /// A lesson that asks for logs keeps the words on its records, as far as they fit.
+    /// Returns null for the level of logs. The layout then chooses the closest level that fits, so
+    /// that records keep their labels if possible.
     private static @Nullable ZoomLevel level(String zoom) {
         for (ZoomLevel level : ZoomLevel.values()) {
             if (level.id().equals(zoom)) {

@@ -48,7 +48,7 @@ public final class LessonList {
     /// Counts how often the list was read, to ignore results that arrive late.
     private int readings;
 
-    /// Of the list that is shown; null until it is needed.
+    /// The search index of the shown list; null until it is needed.
     private @Nullable CompletableFuture<SearchIndex<Path>> index;
 
     public LessonList(
@@ -74,8 +74,8 @@ public final class LessonList {
         return chosen;
     }
 
-    /// Reads the list when the cluster of the first screen runs, or has failed: both need the
-    /// processor.
+    /// Reads the list only once the first screen's cluster runs or has failed, so that the two
+    /// tasks do not compete for the CPU.
     void listAfterStart() {
         int before = readings;
         Runnable once =
@@ -133,7 +133,7 @@ public final class LessonList {
         list();
     }
 
-    /// Whether a lesson is the user's own: not part of Vitrine, and not of an opened course.
+    /// Whether the lesson is the user's own: it belongs neither to Vitrine nor to an opened course.
     public boolean canEdit(Path file) {
         return !library.has(file);
     }
@@ -165,7 +165,7 @@ public final class LessonList {
                 });
     }
 
-    /// Reads the list of lessons.
+    /// Reads the list of lessons in the background, and then shows it.
     public void list() {
         LessonLibrary from = library;
 
@@ -184,7 +184,9 @@ public final class LessonList {
         Platform.runLater(() -> notifications.error(sentence));
     }
 
-    /// @param found without the user's progress
+    /// Adds the stored progress to a catalogue, and publishes the result.
+    ///
+    /// @param found the catalogue without the user's progress
     public void show(Catalogue found) {
         new UnearnedProgress(this).correct(found);
         Catalogue all = found;

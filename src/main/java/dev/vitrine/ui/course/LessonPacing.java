@@ -16,9 +16,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 
-/// Lets the cluster and the student keep pace with each other. While a lesson waits for the
-/// student, the cluster's time stands still. When the student does something, time goes on until
-/// the effect can be seen.
+/// Pauses and resumes the cluster's clock to match the student's pace. While a lesson waits for the
+/// student, the cluster's time stands still. After an action of the student, time runs until the
+/// effect is visible.
 ///
 /// ```text
 /// running ── the lesson waits ──► standing still ── the student acts ──► running until quiet ──┐
@@ -28,7 +28,7 @@ import java.util.function.BooleanSupplier;
 ///
 /// Only for the lesson view. With all panels open, the user controls the time. Thread-safe.
 final class LessonPacing implements Pacing {
-    /// How long the picture may need to show what has happened, in real time.
+    /// The longest wait for the picture to catch up with the cluster, in real time.
     private static final long PICTURE_MS_MAX = 8_000;
 
     /// How long time goes on after the student did something, in the cluster's time.
@@ -36,7 +36,7 @@ final class LessonPacing implements Pacing {
 
     private static final long EFFECT_MS_MAX = 15_000;
 
-    /// Frames until the window has read the newest events.
+    /// The number of frames that the window needs to read the newest events.
     private static final int FRAMES_TO_READ = 3;
 
     private final DilatableClock clock;
@@ -61,7 +61,7 @@ final class LessonPacing implements Pacing {
     /// When the student last did something, in the cluster's time.
     private long actedAtMs = Long.MIN_VALUE / 2;
 
-    /// The student's actions that have begun and not ended.
+    /// The number of the student's actions that are in progress.
     private int runningActions;
 
     /// Completes when the picture shows everything up to [#pictureAtMs].
@@ -70,7 +70,7 @@ final class LessonPacing implements Pacing {
     private int framesToRead;
     private long pictureAtMs;
 
-    /// @param clock the cluster's
+    /// @param clock the cluster's clock
     /// @param flow delays the picture
     /// @param isBehind whether the picture of an episode has more to show; called in [#frame]
     LessonPacing(DilatableClock clock, RecordFlow flow, BooleanSupplier isBehind) {
@@ -89,14 +89,16 @@ final class LessonPacing implements Pacing {
             picture = shown;
             framesToRead = FRAMES_TO_READ;
         }
-        // An episode ends by itself, unless the user has paused it.
+        // Wait beyond the timeout during an episode. It ends by itself, unless the user has paused
+        // it.
         boolean isOver = false;
         while (!isOver) {
             isOver = isShownInTime(shown) || !awaitsEpisode;
         }
     }
 
-    /// On a busy machine the picture may be late. The lesson does not wait for it any longer then.
+    /// Waits for the picture, and returns false after a timeout. On a busy machine, a late picture
+    /// must not block the lesson.
     private static boolean isShownInTime(CompletableFuture<Void> shown)
             throws InterruptedException {
         try {
@@ -127,7 +129,7 @@ final class LessonPacing implements Pacing {
         flow.followNextRecord();
     }
 
-    /// The student does something on the stage: time goes on until its effect can be seen.
+    /// Call it when the student acts on the stage. Time then runs until the effect is visible.
     synchronized void act() {
         if (waits) {
             actedAtMs = clock.nowMs();
@@ -165,7 +167,6 @@ final class LessonPacing implements Pacing {
         return clock.slowdown();
     }
 
-    /// @param shown whether the lesson view is shown
     synchronized void setShown(boolean shown) {
         isShown = shown;
         if (!shown && picture != null) {
@@ -176,7 +177,8 @@ final class LessonPacing implements Pacing {
         pauseOrResume(true);
     }
 
-    /// A frame of the window.
+    /// Call it in each frame of the window. Ends the wait for the picture once that has caught up,
+    /// and pauses the clock once the cluster is quiet.
     ///
     /// @param frameMs the pulse's time
     synchronized void frame(Snapshot now, long frameMs) {

@@ -74,7 +74,8 @@ public final class LessonPlay implements Audience {
     /// Only used on the player's thread.
     private boolean explainsWithValues;
 
-    /// Such an explanation, until time stops; otherwise empty. Only used on the player's thread.
+    /// The explanation with cluster values, deferred until time stops; otherwise empty. Only used
+    /// on the player's thread.
     private String explanationToCome = "";
 
     /// Whether this step has an explanation. Only used on the player's thread.
@@ -103,7 +104,7 @@ public final class LessonPlay implements Audience {
     /// Only used on the JavaFX thread.
     private final Predictions predictions = new Predictions();
 
-    /// What the steps so far propose to try.
+    /// The variations that the finished steps suggest trying.
     private final List<String> variations = new ArrayList<>();
 
     /// The step that ended last. Only used on the player's thread, until the lesson has ended.
@@ -121,9 +122,9 @@ public final class LessonPlay implements Audience {
     /// Only used on the JavaFX thread.
     private Consumer<Achievement> onAchievement = _ -> {};
 
-    /// @param cluster gives the state that is shown
+    /// @param cluster supplies the shown snapshot
     /// @param window runs tasks on the JavaFX thread
-    /// @param pointer shows there what a step points at
+    /// @param pointer applies a step's view directive, on the JavaFX thread
     public LessonPlay(
             Lesson lesson,
             LessonModel lessonModel,
@@ -145,19 +146,20 @@ public final class LessonPlay implements Audience {
         onAchievement = listener;
     }
 
-    /// Only in a change that [#show] runs.
+    /// Notifies the listener. Call it only inside a change that [#show] runs.
     void report(Achievement achieved) {
         onAchievement.accept(achieved);
     }
 
-    /// The player failed with an internal error.
+    /// Shows that the player has failed with an internal error.
     void fail(Throwable fault) {
         show(() ->
                 lessonModel.fail(
                         say("The lesson stopped with an internal error: %s", fault.getMessage())));
     }
 
-    /// Changes the models, unless the window has left this lesson. Any thread may call.
+    /// Runs a change of the models on the JavaFX thread, unless the window has left this lesson.
+    /// Any thread may call.
     public void show(Runnable change) {
         window.execute(() -> {
             if (!left) {
@@ -168,7 +170,7 @@ public final class LessonPlay implements Audience {
 
     // ---- the student, on the JavaFX thread ------------------------------------------------------
 
-    /// The main button was pressed.
+    /// Handles the main button: submits the answer, performs the rest of the turn, or continues.
     public void continueLesson() {
         Long selected = lessonModel.selectedProperty().get();
         switch (lessonModel.promptProperty().get()) {
@@ -199,7 +201,7 @@ public final class LessonPlay implements Audience {
         }
     }
 
-    /// A lecture goes on, also if nobody has voted.
+    /// Ends the vote in a lecture, even if nobody has voted.
     private void endVote() {
         ShownQuestion asked = lessonModel.questionProperty().get();
         if (asked != null && asked.waits() && asked.votes() != null) {
@@ -210,7 +212,8 @@ public final class LessonPlay implements Audience {
         }
     }
 
-    /// The lesson goes on with the selected answer or the votes so far, or else without an answer.
+    /// Ends the open question with the selected answer or the votes so far, or else without an
+    /// answer.
     void endQuestion() {
         ShownQuestion asked = lessonModel.questionProperty().get();
         if (asked != null && asked.waits()) {
@@ -221,7 +224,7 @@ public final class LessonPlay implements Audience {
         }
     }
 
-    /// The selected item may be the answer.
+    /// Answers the open question, if the subject that the student has picked is one of its answers.
     void picked(Subject thing) {
         ShownQuestion asked = lessonModel.questionProperty().get();
         if (asked != null && asked.waits()) {
@@ -245,7 +248,7 @@ public final class LessonPlay implements Audience {
                         .toList());
     }
 
-    /// The stage shows the labels of these terms from now on.
+    /// Adds the terms to the known terms, so that the stage shows their labels.
     private void learn(Collection<Term> terms) {
         Set<Term> known = lessonModel.termsProperty().get();
         if (known != null) {
@@ -346,7 +349,8 @@ public final class LessonPlay implements Audience {
                         .set(unlessHidden(text, say("the first complaints"))));
     }
 
-    /// What a step waits for, or misses, would tell the cause of a hidden fault.
+    /// Returns `instead` while a diagnosis hides the cluster. The real text about a wait or a
+    /// missing state would reveal the fault.
     private String unlessHidden(String text, String instead) {
         return lessonModel.diagnosis().isHidden() ? instead : text;
     }
@@ -432,7 +436,7 @@ public final class LessonPlay implements Audience {
         return true;
     }
 
-    /// The cluster's time stands still while the lesson view is shown.
+    /// Stops the cluster's time, for as long as the lesson view is shown.
     void stopTime() {
         pacing.beginWait(false);
     }
@@ -479,7 +483,8 @@ public final class LessonPlay implements Audience {
         }
     }
 
-    /// Keeps what the student predicted, for the teacher.
+    /// Reports the student's prediction, so that it is stored for the teacher. Ignores the votes of
+    /// a class.
     private void keep(AnswerResult result) {
         ShownQuestion asked = lessonModel.questionProperty().get();
         if (result.given().isPresent() && (asked == null || asked.votes() == null)) {

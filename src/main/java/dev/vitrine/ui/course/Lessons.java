@@ -67,7 +67,7 @@ public final class Lessons {
         }
     }
 
-    /// The first screen and the last page name the lesson that comes next.
+    /// Updates the name of the next lesson on the first screen and on the last page.
     private void offerNext() {
         Catalogue all = list.catalogueProperty().get();
         boolean isFinished = model.phaseProperty().get() == Phase.FINISHED;
@@ -106,13 +106,13 @@ public final class Lessons {
         return start(id, chapter, 1);
     }
 
-    /// Like [#start(Path, int)], at a step of the chapter.
+    /// Starts a lesson at a step of a chapter. Otherwise behaves like [#start(Path, int)].
     public boolean start(Path id, int chapter, int step) {
         return withLesson(id, lesson -> begin(id, lesson, new StepPosition(chapter, step)));
     }
 
-    /// Goes on at the step where the user has left a lesson. The current one keeps its cluster,
-    /// unless its texts have changed.
+    /// Resumes a lesson at the step where the user left it. If the lesson is running and its texts
+    /// are unchanged, it keeps its cluster.
     public void goOn(Path id) {
         withLesson(
                 id,
@@ -158,7 +158,8 @@ public final class Lessons {
     }
 
     private void play(Lesson lesson, StepPosition first) {
-        // Nobody skips the question of a diagnosis.
+        // Start no later than the fault step, so that the student cannot skip the question of a
+        // diagnosis.
         Diagnosis diagnosis = lesson.diagnosis();
         begun =
                 new StepPosition(
@@ -173,7 +174,8 @@ public final class Lessons {
         sessions.play(lesson.repeatable(), begun.chapter(), begun.step());
     }
 
-    /// Replays the lesson up to a step, both from 1. The first screen starts again.
+    /// Replays the lesson up to a step. Both numbers start at 1. On the first screen, restarts that
+    /// screen.
     public void goTo(int chapter, int step) {
         if (modes.current() instanceof Mode.Played now) {
             start(now.file(), chapter, step);
@@ -182,12 +184,12 @@ public final class Lessons {
         }
     }
 
-    /// A diagnosis that starts from now on has this case.
+    /// Sets the case for the diagnoses that start from now on.
     public void setCase(int number) {
         caseNumber = number;
     }
 
-    /// Another student uses the computer. See [StudentProgress#forget].
+    /// Resets the progress for another student on this computer. See [StudentProgress#forget].
     public void changeStudent(boolean keepsRun) {
         progress.forget(keepsRun);
         if (!keepsRun) {
@@ -195,14 +197,14 @@ public final class Lessons {
         }
     }
 
-    /// Shows finished steps again.
+    /// The review, which shows finished steps again.
     public StepReview review() {
         return sessions.review();
     }
 
     /// Goes one step back: from the last page to *In your program*, then to *Try this*, and then to
-    /// the last step. If the recording does not have that step, the lesson is played again up to
-    /// there; during that it goes one step further back.
+    /// the last step. If the recording lacks that step, replays the lesson up to it. A call during
+    /// that replay goes one step further back.
     public void goBack() {
         Lesson lesson = modes.played().map(Mode.Played::lesson).orElse(null);
         TrialModel trial = model.trial();
@@ -232,9 +234,9 @@ public final class Lessons {
         return step == 0 ? begun : new StepPosition(model.chapterProperty().get(), step);
     }
 
-    /// Shows the first screen: a running cluster, one thing to press, and the way to the lessons.
+    /// Shows the first screen: a running cluster, one button to press, and a link to the lessons.
     ///
-    /// @return false if there is none
+    /// @return false if the library has no valid first screen
     public boolean welcome() {
         return list.library()
                 .welcome()
@@ -251,7 +253,8 @@ public final class Lessons {
                 });
     }
 
-    /// Does what the main button says.
+    /// Handles the main button: continues the lesson, or opens the next lesson from the first
+    /// screen.
     public void continueLesson() {
         if (modes.current() instanceof Mode.Welcome) {
             Optional.ofNullable(list.catalogueProperty().get())
@@ -274,12 +277,11 @@ public final class Lessons {
         }
     }
 
-    /// What the lesson view shows of a puzzle.
     public PuzzleModel puzzle() {
         return model.puzzle();
     }
 
-    /// A class begins at the first step, wherever the speaker has left that lesson.
+    /// Starts the next lesson where the user left it. A lecture always starts it at the first step.
     public void startNext() {
         if (model.lectureProperty().get()) {
             next().ifPresent(id -> start(id.file(), 1));

@@ -4,8 +4,8 @@ import dev.vitrine.lesson.Lesson;
 
 import java.nio.file.Path;
 
-/// What the user does in the window. [Modes] has the current value. The page of the course and a
-/// lecture are no modes: the mode goes on behind the first, and within the second.
+/// The user's current activity in the window. [Modes] holds the current value. The course page and
+/// a lecture are not modes: the mode continues behind the course page, and during a lecture.
 public sealed interface Mode {
 
     /// Before the first mode.
@@ -21,7 +21,7 @@ public sealed interface Mode {
     sealed interface Played extends Mode {
         Path file();
 
-        /// As it was read from the file.
+        /// The lesson as it was read from the file.
         Lesson lesson();
     }
 
@@ -29,7 +29,7 @@ public sealed interface Mode {
 
     record Puzzle(Path file, Lesson lesson) implements Played {}
 
-    /// Also the challenge that follows a won puzzle. It has the file of that puzzle.
+    /// A challenge, including the one that follows a won puzzle. That one has the puzzle's file.
     record Challenge(Path file, Lesson lesson) implements Played {}
 
     /// The page of an exercise, or the panels that were opened from it.

@@ -18,7 +18,7 @@ import java.util.Optional;
 /// only the cluster.
 public final class Modes {
 
-    /// What the window does at a change.
+    /// The callbacks with which the window takes part in a change of mode.
     public interface Parts {
         /// Runs `change`, unless the user wants to keep the running cluster.
         void askBeforeEnd(Runnable change);
@@ -59,12 +59,13 @@ public final class Modes {
         askBeforeEnd(() -> enterNow(next, start));
     }
 
-    /// For a change that needs other work between the question and [#enterNow].
+    /// Runs `change`, unless the user wants to keep the running cluster. Use it if other work must
+    /// happen between the confirmation and [#enterNow].
     public void askBeforeEnd(Runnable change) {
         Objects.requireNonNull(parts).askBeforeEnd(change);
     }
 
-    /// Changes the mode without a question.
+    /// Changes the mode without asking the user.
     public void enterNow(Mode next, Runnable start) {
         Parts window = Objects.requireNonNull(parts);
         window.end(current());

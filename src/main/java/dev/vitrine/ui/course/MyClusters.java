@@ -72,7 +72,7 @@ public final class MyClusters {
         sessions.setOnStarted(this::list);
     }
 
-    /// All but the running one, the newest first.
+    /// The kept clusters except the running one, newest first.
     public ObservableList<KeptClusters.Entry> others() {
         return others;
     }
@@ -109,7 +109,8 @@ public final class MyClusters {
                 + " MB";
     }
 
-    /// The running cluster ends only if the other one is free and has a valid plan.
+    /// Continues a kept cluster. Ends the running cluster only if the folder is not in use and has
+    /// a valid plan.
     public void continueWith(Path folder) {
         commands.ask(
                 () -> {
@@ -156,7 +157,7 @@ public final class MyClusters {
         ClusterFile.save(from.cluster(), from.plan().orElseThrow(), to);
     }
 
-    /// The running cluster of free play, as work that may not be saved.
+    /// Represents the running cluster of free play as a source of unsaved work.
     public UnsavedWork.Source running() {
         return new UnsavedWork.Source() {
             @Override

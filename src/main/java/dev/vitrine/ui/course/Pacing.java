@@ -6,17 +6,17 @@ public interface Pacing {
     /// Returns when the picture shows everything that has happened so far.
     void awaitPicture() throws InterruptedException;
 
-    /// The lesson waits for the student.
+    /// Call it when the lesson begins to wait for the student.
     ///
     /// @param runsOn whether the cluster continues meanwhile
     void beginWait(boolean runsOn);
 
     void endWait();
 
-    /// The next record is followed slowly.
+    /// Lets the picture follow the next record slowly, from its producer to the acknowledgement.
     void followNextRecord();
 
-    /// The cluster never waits.
+    /// A pacing that never pauses the cluster, and never waits for the picture.
     Pacing NONE =
             new Pacing() {
                 @Override

@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 
-/// What the student has predicted in one lesson, for its last page and for the teacher.
+/// Collects the student's predictions in one lesson, for its last page and for the teacher.
 final class Predictions {
 
     private final List<Missed> missed = new ArrayList<>();
@@ -62,9 +62,9 @@ final class Predictions {
         }
     }
 
-    /// An answer from before the student left the lesson.
+    /// Counts an answer that the student gave before leaving the lesson.
     ///
-    /// @param result of the same question in this run, where another broker may be right
+    /// @param result the result of the same question in this run, where another broker may be right
     void addEarlier(AnswerSheet.Entry answer, AnswerResult result, String repeat) {
         asked++;
         if (!answer.isRight()) {
@@ -74,7 +74,8 @@ final class Predictions {
         }
     }
 
-    /// Empty if this run cannot tell it.
+    /// Returns the text of the right answer to an earlier question; empty if this run cannot tell
+    /// it.
     private static String rightOf(AnswerSheet.Entry earlier, AnswerResult result) {
         Question asked = result.question();
         if (asked.replaces().isEmpty() || asked.text().equals(earlier.question())) {
@@ -87,12 +88,12 @@ final class Predictions {
                 .orElse("");
     }
 
-    /// What the student has achieved.
+    /// Returns the summary for the last page, with the score and the wrong answers.
     Ending ending(List<String> terms, List<String> variations) {
         return new Ending(asked - missed.size(), asked, List.copyOf(missed), terms, variations);
     }
 
-    /// What the last page says about the facts.
+    /// Returns the last page's sentence about how many facts held.
     static String lastWords(Outcome outcome) {
         int facts = outcome.facts().size();
         int wrong = outcome.wrong().size();
@@ -106,7 +107,7 @@ final class Predictions {
                         facts);
     }
 
-    /// A given answer as the teacher's file has it.
+    /// Converts a given answer to an entry of the teacher's file.
     ///
     /// @param step such as `2.1`
     static AnswerSheet.Entry entry(Lesson lesson, String step, AnswerResult result) {

@@ -6,8 +6,8 @@ import dev.vitrine.lesson.file.AnswerSheet;
 import java.nio.file.Path;
 import java.util.Map;
 
-/// Something that a student has achieved. It names its lesson, so it counts for that one whatever
-/// the window shows by then.
+/// An achievement of a student. The event names its lesson, so it counts for that lesson even if
+/// the window shows another by then.
 public record ProgressEvent(Path file, Lesson lesson, Achievement achievement) {
 
     public sealed interface Achievement {}

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.function.Consumer;
 
-/// The first half of a puzzle in the window. At the win it stops the time, and looks for the moves
-/// of the second half.
+/// Connects the first half of a puzzle to the window. When the student wins, it stops the cluster's
+/// time and searches for the moves of the second half.
 final class PuzzlePlay {
     private final Lesson puzzle;
     private final LessonPlay lesson;
@@ -22,8 +22,8 @@ final class PuzzlePlay {
     private final LessonModel model;
     private final Runnable onWin;
 
-    /// The number of moves so far, and the state at the last one. The attempt reports one state at
-    /// a time.
+    /// The number of moves so far, and the snapshot at the last move. They need no lock, because
+    /// the attempt reports one state at a time.
     private int moves;
 
     private Snapshot atLastMove = Snapshot.EMPTY;
@@ -69,7 +69,8 @@ final class PuzzlePlay {
         });
     }
 
-    /// The records that the player's consumers have read after a newer record with the same key.
+    /// Counts the records that the player's consumers have read after a newer record with the same
+    /// key.
     static long outOfSequence(Player player) {
         return player.now().clients().stream()
                 .filter(each -> each.inApp() && each.consumes())
@@ -78,7 +79,8 @@ final class PuzzlePlay {
                 .sum();
     }
 
-    /// A move that began before the win may end after it. Then the search begins again.
+    /// Starts the search for the second half, and ends any earlier search. A move that began before
+    /// the win may end after it, and then causes a second call.
     private void searchFor(PuzzleAttempt.State won) {
         Thread.startVirtualThread(end());
         search =
@@ -103,8 +105,8 @@ final class PuzzlePlay {
                                             model.puzzle().keepCounts();
                                         }
 
-                                        // Without other clusters, for example on a full disk, the
-                                        // stored moves are the safe choice.
+                                        // If the search could not start its clusters, for example
+                                        // on a full disk, the stored moves are the safe choice.
                                         then.accept(
                                                 found == null
                                                         ? new PuzzleLessons(puzzle)
@@ -114,7 +116,7 @@ final class PuzzlePlay {
                                 }));
     }
 
-    /// @return ends the search, and blocks until its clusters have stopped
+    /// @return a task that ends the search, and blocks until its clusters have stopped
     Runnable end() {
         PreventionSearch running = search;
         search = null;

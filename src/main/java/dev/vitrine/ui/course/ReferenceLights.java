@@ -17,8 +17,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Gives each phrase the colour of its element, and lights the phrase when the mouse is on that
-/// element. On the JavaFX thread.
+/// Colours each reference in the lesson's text like its element on the stage, and highlights the
+/// reference while the mouse is over that element. Use it only on the JavaFX thread.
 final class ReferenceLights {
     private final LessonModel lesson;
     private final ReferenceModel references;
@@ -42,7 +42,8 @@ final class ReferenceLights {
                                 event.getX(), event.getY(), lesson.shownReferences(), elements));
     }
 
-    /// The reference that the mouse is on. Without one, a failed test lights its first reference.
+    /// The reference under the mouse. If there is none and the test has failed, the first shown
+    /// reference.
     @Nullable Reference lit() {
         boolean hasFailed = lesson.challenge().stateProperty().get() == State.FAILED;
         Reference pointed = references.litProperty().get();
@@ -51,7 +52,8 @@ final class ReferenceLights {
                 : pointed;
     }
 
-    /// The stage was drawn again. A phrase keeps its colour while its element is missing.
+    /// Updates the colours after each new drawing. A reference keeps its colour while its element
+    /// is missing.
     private void update() {
         Map<Reference, Colour> before = references.coloursProperty().get();
         Map<Reference, Colour> colours = new HashMap<>();

@@ -7,8 +7,8 @@ import dev.vitrine.run.player.RightSide;
 import dev.vitrine.ui.run.CurrentSession;
 import dev.vitrine.ui.run.RunView;
 
-/// Lets the lesson view follow the second cluster of a lesson. The first one provides the frames
-/// and the time.
+/// Passes the snapshots of a lesson's second cluster to the lesson view. The first cluster provides
+/// the frames and the time.
 record RightFollower(LessonLayout layout, CurrentSession current) implements RunView.Listener {
     /// Does nothing for a lesson with one cluster.
     void follow(Player player, RunView left) {

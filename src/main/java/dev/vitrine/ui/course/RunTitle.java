@@ -4,7 +4,7 @@ import dev.vitrine.ui.model.PortOffer;
 
 import java.util.function.Supplier;
 
-/// Where the window says what is running.
+/// The part of the window that shows the title and the ports of the current run.
 public interface RunTitle {
     /// @param where gives the title outside lessons; empty in free play
     void breadcrumb(Supplier<String> where);

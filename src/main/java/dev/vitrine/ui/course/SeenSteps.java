@@ -16,11 +16,11 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The steps that the student has finished on the running cluster, without a gap up to the present
-/// one, each with its part of the recording. On the JavaFX thread.
+/// The steps that the student has finished on the running cluster, each with its span of the
+/// recording. The list is contiguous up to the current step. Use it only on the JavaFX thread.
 final class SeenSteps {
-    /// If the cluster goes on for longer after a step's result, what follows is no part of the
-    /// step. In the cluster's time.
+    /// If the cluster runs longer than this after a step's result, the later events do not belong
+    /// to the step. In the cluster's time.
     private static final long AFTER_RESULT_MS_MAX = 250;
 
     /// @param span empty for a step that does nothing
@@ -30,12 +30,14 @@ final class SeenSteps {
     private final RunView view;
     private final List<Seen> steps = new ArrayList<>();
 
-    /// Where the present step begins to act, and where it has its result; null before.
+    /// The marks at which the current step begins its actions and reaches its result; null until
+    /// then.
     private @Nullable Mark begun;
 
     private @Nullable Mark result;
 
-    /// The question of the present step, after a lecture has passed it. It follows the steps.
+    /// The current step's question, after a lecture has moved past it. It is listed after the
+    /// finished steps.
     private @Nullable Seen vote;
 
     SeenSteps(LessonModel model, RunView view) {
@@ -69,7 +71,8 @@ final class SeenSteps {
         result = null;
     }
 
-    /// The present step waits for something else now.
+    /// Call it when the prompt, the question or the phase changes. Marks the beginning or the
+    /// result of the current step.
     void observe() {
         if (model.phaseProperty().get() == Phase.IDLE) {
             // The lesson has ended, but the view may still show its cluster.
@@ -88,7 +91,8 @@ final class SeenSteps {
         return model.promptProperty().get() == Prompt.SHOW || (asked != null && asked.waits());
     }
 
-    /// The student presses the main button in the present step.
+    /// Call it when the student presses the main button in the current step. After *Continue*,
+    /// stores the step as finished.
     void goOn(LessonLayout.Look look) {
         if (isBeforeActions()) {
             begun = view.mark().orElse(null);
@@ -109,8 +113,8 @@ final class SeenSteps {
         }
     }
 
-    /// The span of the present step, and on the last page of the last step. Null before its result,
-    /// and when the recording is full.
+    /// Returns the span of the current step, or on the last page the span of the last step. Null
+    /// before the step's result, and when the recording is full.
     @Nullable RunSpan present() {
         if (model.puzzle().isShown()) {
             return model.puzzle().hasVerdict()
@@ -130,7 +134,7 @@ final class SeenSteps {
         return new RunSpan(begun != null && acts() ? begun : to, to);
     }
 
-    /// The time that has decided the verdict of a puzzle.
+    /// Returns the span of the recording that decided the verdict of a puzzle.
     private RunSpan deciding(Mark now) {
         Recording recording = view.travel().recording();
         long endMs = model.puzzle().stoppedAtMs();

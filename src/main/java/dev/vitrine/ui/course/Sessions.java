@@ -91,7 +91,8 @@ public final class Sessions {
     private @Nullable StepReview review;
     private @Nullable WatchedRun watched;
 
-    /// Null while no cluster runs, and for one whose data is kept.
+    /// Tracks whether the user has changed the cluster. Null without a cluster, in a puzzle, and
+    /// for a cluster that continues from its own folder or uses the user's data folder.
     private @Nullable OwnChanges changes;
 
     private Consumer<Runnable> discardQuestion = Runnable::run;
@@ -131,7 +132,6 @@ public final class Sessions {
         autoWork = new AutoWork(lessonModel.auto());
     }
 
-    /// @param lessonLayout shows lessons
     public void setLessonLayout(LessonLayout lessonLayout) {
         this.lessonLayout = lessonLayout;
         review = new StepReview(lessonModel, view, lessonLayout);
@@ -161,8 +161,8 @@ public final class Sessions {
         discardQuestion = question;
     }
 
-    /// Runs something that ends the running cluster. Asks first if the user's own work would be
-    /// deleted with it.
+    /// Runs a task that ends the running cluster. Asks the user first if that would delete their
+    /// work.
     public void askBeforeEnd(Runnable ending) {
         if (hasWork() && (kept().isEmpty() || whyNotSaved().isPresent())) {
             discardQuestion.accept(ending);
@@ -171,15 +171,16 @@ public final class Sessions {
         }
     }
 
-    /// Why the user's work in free play would not be there tomorrow; empty if it would.
+    /// Returns why the user's work in free play is not saved; empty if it is saved, or if there is
+    /// none.
     Optional<String> whyNotSaved() {
         return Optional.ofNullable(current.session())
                 .flatMap(Session::whyNotSaved)
                 .filter(_ -> hasWork());
     }
 
-    /// Looks for what the user has done outside the window's controls, and for new topics and
-    /// groups.
+    /// Detects the user's changes from outside the window's controls, and new topics and groups.
+    /// Updates the cluster's plan with them.
     public void observe() {
         Session running = current.session();
         if (changes != null
@@ -222,7 +223,7 @@ public final class Sessions {
         commands.run(() -> sessionSwitch.end(none));
     }
 
-    /// Ends the running cluster, and shows one that somebody else runs.
+    /// Ends the running cluster, and shows an external cluster.
     void watch(WatchedRun run, EventHub hub) {
         int none = leave();
         notifications.progressEnded();
@@ -240,7 +241,7 @@ public final class Sessions {
 
     /// Ends the running cluster, and starts none.
     ///
-    /// @return blocks until the cluster has ended; any thread may run it
+    /// @return a task that blocks until the cluster has ended; any thread may run it
     public Runnable end() {
         int none = leave();
         notifications.progressEnded();
@@ -265,14 +266,15 @@ public final class Sessions {
         playFreely(usualStart());
     }
 
-    /// Who opens the window for free play, or on stored data, brings their own topics.
+    /// Returns the empty cluster if the window was opened for free play or on stored data, because
+    /// such users bring their own topics.
     private StartingPoint usualStart() {
         return options.welcomes() && options.data() == null
                 ? StartingPoint.ORDERS
                 : StartingPoint.EMPTY;
     }
 
-    /// @param start only the empty one opens the stored data that the user has named
+    /// @param start only the empty starting point opens the user's data folder
     void playFreely(StartingPoint start) {
 
         Path data = start == StartingPoint.EMPTY ? options.data() : null;
@@ -314,7 +316,7 @@ public final class Sessions {
                 actions, why -> showError(say("The run stopped early: %s.", why)), this::failed);
     }
 
-    /// How free play began, until the user's first action.
+    /// Returns the starting point of free play; empty after the user's first action.
     public Optional<StartingPoint> untouchedStart() {
         Session running = current.session();
         boolean hasActed =
@@ -388,7 +390,8 @@ public final class Sessions {
         return Optional.ofNullable(puzzle);
     }
 
-    /// Reports for the lesson that is current now, also when the window has left it.
+    /// Returns a callback that credits achievements to the lesson that is current now, even after
+    /// the window has left it. The callback ignores the achievements of *Auto*.
     private Consumer<Achievement> reporter() {
         if (modes.current() instanceof Mode.Played played) {
             return each -> {
@@ -436,7 +439,7 @@ public final class Sessions {
                 });
     }
 
-    /// Null for none, or while its cluster starts.
+    /// The current challenge; null for none, or while its cluster starts.
     @Nullable ChallengePlay challenge() {
         return challenge;
     }
@@ -521,9 +524,9 @@ public final class Sessions {
                 });
     }
 
-    /// Plays a lesson without its student, and goes on as free play.
+    /// Plays a lesson unattended, and then continues as free play.
     ///
-    /// @param then gets the time at which the user takes over
+    /// @param then receives the cluster's time at which the user takes over
     public void playFreelyAfter(Lesson lesson, LongConsumer then) {
         replayFreePlay(
                 lesson.repeatable(),
@@ -554,7 +557,8 @@ public final class Sessions {
         notifications.begin(say("Playing the lesson up to its end …"));
     }
 
-    /// Computes something from the past. The result is dropped if another run starts meanwhile.
+    /// Runs a computation in the background, and passes its result to the callback. Drops the
+    /// result if another run starts meanwhile.
     <T> void ask(Supplier<T> question, Consumer<T> then) {
         int mine = sessionSwitch.latest();
         commands.ask(
@@ -604,7 +608,8 @@ public final class Sessions {
                 });
     }
 
-    /// A lesson says it until the user tries again.
+    /// Reports a failed start. A lesson shows the error until the user tries again; otherwise a
+    /// notification shows it.
     private void notStarted(Exception failure) {
         if (lessonModel.phaseProperty().get() == LessonModel.Phase.IDLE) {
             notifications.failed(failure);
@@ -620,7 +625,9 @@ public final class Sessions {
         leave();
     }
 
-    /// @return the number of the next request
+    /// Detaches the window from the current run and lesson.
+    ///
+    /// @return the number of the next request to start or end a session
     private int leave() {
         if (hasWork()) {
             kept().ifPresent(folder -> folder.setWanted(true));
@@ -647,7 +654,7 @@ public final class Sessions {
         return sessionSwitch.next();
     }
 
-    /// Keeps what a fork needs. Only for a cluster that started empty.
+    /// Stores the script that a fork needs. Call it only for a cluster that started empty.
     ///
     /// @param lesson null for free play
     private void keepScript(Session started, Topology topology, @Nullable Lesson lesson) {
@@ -668,7 +675,7 @@ public final class Sessions {
         onStarted.run();
     }
 
-    /// A lesson explains its own refusals.
+    /// Shows a refusal as a warning, except in a lesson, which explains its own refusals.
     private void refused(Refusal refusal) {
         if (modes.played().isEmpty()) {
             notifications.warning(Session.sentence(say(refusal.text())));
@@ -697,7 +704,7 @@ public final class Sessions {
         }
     }
 
-    /// The selected item may be the answer to a question.
+    /// Passes a subject that the user has picked to the lesson, because it may answer a question.
     private void picked(Subject thing) {
         if (play != null) {
             play.picked(thing);

@@ -57,7 +57,8 @@ public final class StageRecordings implements RecordedStages {
         return "course/" + Catalogue.idOf(lesson);
     }
 
-    /// Whether a lesson has such a recording. A file in another folder has none, whatever its name.
+    /// Whether a recording exists for the lesson's card. A lesson outside the lessons folder has
+    /// none, whatever its name.
     public boolean hasRunOf(Path lesson) {
         return hasRunOf(lesson, lessons);
     }
@@ -66,8 +67,8 @@ public final class StageRecordings implements RecordedStages {
         return lesson.startsWith(lessons) && Files.isRegularFile(file(runOf(lesson), lessons));
     }
 
-    /// The cluster on the card of a lesson, for any thread. It plays a lesson that has no
-    /// recording.
+    /// Returns the cluster for a lesson's card. Plays the lesson if it has no recording. Any thread
+    /// may call.
     ///
     /// @return empty if the lesson stops too early
     public static Optional<RecordedStage> ofCard(Path file, Lesson lesson, Path lessons)
@@ -102,7 +103,7 @@ public final class StageRecordings implements RecordedStages {
         return stage;
     }
 
-    /// A recorded cluster at the end of a file.
+    /// Reads the cluster's state at the end of a recording file.
     public static RecordedStage read(Path file) {
         try (Recording run = RecordingFile.open(file)) {
             return endOf(run);
@@ -116,7 +117,7 @@ public final class StageRecordings implements RecordedStages {
 
     private record Replica(TopicPartition id, int node) {}
 
-    /// The records that the logs had.
+    /// The newest records of each log, copied from the end of a recording.
     private record Contents(Map<Replica, LogRange> logs, LedgerPage ledger)
             implements RecordContents.Fixed {
         static Contents of(RecordedMoment end) {

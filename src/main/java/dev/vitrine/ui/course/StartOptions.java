@@ -9,17 +9,17 @@ import org.jspecify.annotations.Nullable;
 
 import java.nio.file.Path;
 
-/// What the window opens with.
+/// The options with which the window opens.
 ///
-/// @param cluster of free play; lessons take its ports
-/// @param lesson to start with; null for free play
-/// @param timings of that lesson; null for the lesson's own
+/// @param cluster the setup for free play; lessons use its ports
+/// @param lesson the lesson to start with; null for free play
+/// @param timings the timings of that lesson; null for the lesson's own
 /// @param slowdown how many real seconds a second of the cluster takes
 /// @param run a recorded run or a saved cluster to open instead; null for none
 /// @param data the folder of the cluster for free play; null for a new cluster
 /// @param welcomes whether the window opens with the first screen, unless the user left it with all
 ///   panels
-/// @param language for this run only; null for the one that the user chose in the window
+/// @param language for this run only; null for the language that the user chose in the window
 /// @param caseNumber the case with which a diagnosis begins
 public record StartOptions(
         ClusterSetup cluster,
@@ -31,7 +31,7 @@ public record StartOptions(
         boolean welcomes,
         @Nullable String language,
         int caseNumber) {
-    /// With the first case.
+    /// Creates options in which a diagnosis begins with case 1.
     public StartOptions(
             ClusterSetup cluster,
             @Nullable Path lesson,
@@ -44,9 +44,9 @@ public record StartOptions(
         this(cluster, lesson, timings, slowdown, run, data, welcomes, language, 1);
     }
 
-    /// With Kafka's default settings.
+    /// Creates options for a cluster with Kafka's default settings.
     ///
-    /// @param basePort of broker 1; 0 lets the system choose
+    /// @param basePort the port of broker 1; 0 lets the system choose
     public StartOptions(
             int brokers,
             int basePort,

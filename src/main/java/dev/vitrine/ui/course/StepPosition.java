@@ -11,18 +11,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// The place of a step in its lesson.
+/// The position of a step in its lesson.
 ///
 /// @param chapter from 1, like `step`
 record StepPosition(int chapter, int step) {
     static final StepPosition FIRST = new StepPosition(1, 1);
 
-    /// After the last step.
+    /// Returns the position after the last step.
     static StepPosition endOf(Lesson lesson) {
         return new StepPosition(lesson.chapters().size() + 1, 1);
     }
 
-    /// Where a student goes on. Older versions have stored only the chapter.
+    /// Returns the position at which a student resumes. Progress from older versions has only the
+    /// chapter.
     static StepPosition of(Progress progress, Lesson lesson) {
         if (progress.step() == 0) {
             return new StepPosition(progress.isUnderWay() ? progress.chapter() : 1, 1);
@@ -49,8 +50,8 @@ record StepPosition(int chapter, int step) {
                 .findFirst();
     }
 
-    /// What the step that a model shows needs on the stage. The last page keeps the last picture,
-    /// and a challenge needs the same all the time.
+    /// Returns the stage's requirements for the step that a model shows. The last page keeps the
+    /// last picture, and a challenge has the same requirements throughout.
     static Optional<StepNeeds> needsIn(LessonModel model) {
         Lesson lesson = model.lessonProperty().get();
         if (lesson != null && lesson.isChallenge() && lesson.hasReferences()) {
@@ -82,7 +83,7 @@ record StepPosition(int chapter, int step) {
         return steps;
     }
 
-    /// One step back; the first step stays.
+    /// Returns the position of the previous step; at the first step, that step itself.
     StepPosition previous(Lesson lesson) {
         if (step > 1) {
             return new StepPosition(chapter, step - 1);

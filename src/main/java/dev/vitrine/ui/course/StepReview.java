@@ -33,7 +33,8 @@ import java.util.Optional;
 public final class StepReview {
     private static final Logger LOG = LoggerFactory.getLogger(StepReview.class);
 
-    /// The player's changes that wait for the present step. With one more, that is shown again.
+    /// The maximum number of the player's changes that are postponed while an earlier step is
+    /// shown. Beyond it, the view returns to the current step.
     private static final int POSTPONED_MAX = 1_000;
 
     private record Present(StepPage page, LessonLayout.Look look) {}
@@ -45,10 +46,10 @@ public final class StepReview {
     private final SeenSteps seen;
     private final List<Runnable> postponed = new ArrayList<>();
 
-    /// What to return to; null unless an earlier step is shown.
+    /// The saved state of the current step; null unless an earlier step is shown.
     private @Nullable Present present;
 
-    /// The index of that earlier step.
+    /// The index of the earlier step that is shown.
     private int shown;
 
     /// The question of the present step after another vote, until that step is shown; else null.
@@ -64,7 +65,7 @@ public final class StepReview {
 
     private boolean isPlaying;
 
-    /// Whether the picture is not yet at the place of the slider.
+    /// Whether the slider has moved, and the picture has not followed yet.
     private boolean hasMoved;
 
     StepReview(LessonModel model, RunView view, LessonLayout layout) {
@@ -102,7 +103,8 @@ public final class StepReview {
         return present == null ? seen.present() : seen.get(shown).span();
     }
 
-    /// Runs a change of the player now, or when the present step is shown again.
+    /// Runs a change from the player at once. While an earlier step is shown, postpones it until
+    /// the view returns to the current step.
     void inPresent(Runnable change) {
         if (present == null) {
             change.run();
@@ -114,7 +116,7 @@ public final class StepReview {
         }
     }
 
-    /// The window leaves the cluster, and with it the recording.
+    /// Discards the seen steps. Call it when the window leaves the cluster and its recording.
     void forget() {
         votedAgain = null;
         present = null;
@@ -144,9 +146,10 @@ public final class StepReview {
         return true;
     }
 
-    /// The main button was pressed.
+    /// Handles the main button.
     ///
-    /// @return whether it has led from an earlier step to the next; otherwise it is for the player
+    /// @return true if the view moved on from an earlier step; false if the player should handle
+    ///   the press
     boolean goForward() {
         if (present == null) {
             showPresent();
@@ -263,7 +266,9 @@ public final class StepReview {
         controls.shareProperty().set(1);
     }
 
-    /// @param isWhole whether the span is for a replay; otherwise its result is shown
+    /// Reads a span from the recording in the background.
+    ///
+    /// @param isWhole true to prepare a replay; false to show only the span's result
     private void read(RunSpan span, boolean isWhole) {
         int mine = ++reads;
         isReading = isWhole;

@@ -18,7 +18,8 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 
-/// The window's settings with the student's answers and progress, as work that may not be saved.
+/// Represents the window's settings, with the student's answers and progress, as a source of
+/// unsaved work.
 public record StoredSettings(
         WindowPreferences preferences, LessonList list, StudentProgress progress)
         implements UnsavedWork.Source {
@@ -39,7 +40,8 @@ public record StoredSettings(
         preferences.save();
     }
 
-    /// The settings as a file that can replace the usual one, and the file for the teacher.
+    /// The copy consists of a file that can replace the usual settings file, and the answer sheet
+    /// for the teacher.
     @Override
     public UnsavedWork.Copy copy() {
         String settings = preferences.text();

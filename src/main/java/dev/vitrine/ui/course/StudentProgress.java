@@ -24,8 +24,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Stores what the student achieves, and collects it for the teacher. It reads only
-/// [ProgressEvent]s, never what the window shows. All methods are for the JavaFX thread.
+/// Stores the student's achievements, and collects them for the teacher. It reads only
+/// [ProgressEvent]s, never the state of the window. All methods are for the JavaFX thread.
 public final class StudentProgress {
 
     private final LessonList list;
@@ -34,7 +34,7 @@ public final class StudentProgress {
     /// The student's answers since the lesson last started. The last page counts these.
     private final List<AnswerSheet.Entry> answersOfRun = new ArrayList<>();
 
-    /// How far the student has come since then; null before the first step.
+    /// The newest progress event since the lesson last started; null before the first step.
     private @Nullable ProgressEvent reached;
 
     public StudentProgress(LessonList list, WindowPreferences preferences) {
@@ -74,17 +74,18 @@ public final class StudentProgress {
         list.showProgress(event.file());
     }
 
-    /// A puzzle and a challenge have no chapters for the student.
+    /// Stores the lesson as done. A puzzle or a challenge is stored with 0 chapters, because the
+    /// student sees none.
     private void finish(String name, Lesson lesson) {
         int chapters = lesson.isPuzzle() || lesson.isChallenge() ? 0 : lesson.chapters().size();
         list.work().step(name, 0, lesson.steps());
         list.work().progress(name, new Progress(chapters, chapters, true));
     }
 
-    /// A lesson starts, perhaps at a later step.
+    /// Call it when a lesson starts, perhaps at a later step.
     ///
-    /// @return the answers to the questions before that step: those of the run before, and then the
-    ///   stored ones
+    /// @return the answers to the questions before that step: first from the previous run, then
+    ///   from the stored answers
     List<AnswerSheet.Entry> beginRun(Lesson lesson, StepPosition first) {
         List<String> skipped = lesson.stepNumbers().subList(0, first.before(lesson).size());
         Predicate<AnswerSheet.Entry> isSkipped =
@@ -100,7 +101,7 @@ public final class StudentProgress {
         return list.work().answers();
     }
 
-    /// All that the student has done, without a name and a date.
+    /// Returns the student's answer sheet, without a name and a date.
     public AnswerSheet sheet() {
         List<String> finished = new ArrayList<>();
         List<AnswerSheet.Tests> exercises = new ArrayList<>();

@@ -10,11 +10,12 @@ import dev.vitrine.ui.model.Catalogue.Progress;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// Corrects settings of the version d68d7dee. After a won puzzle, it stored the next lesson as done
-/// when that lesson began. A lesson stays done unless the settings show that it was not.
+/// Repairs the progress that version d68d7dee has stored. After a won puzzle, that version marked
+/// the next lesson as done when it began. A lesson stays done unless the stored data proves
+/// otherwise.
 record UnearnedProgress(LessonList list) {
 
-    /// Does nothing the second time, so that it judges no progress of a later version.
+    /// Runs only once, so that it never changes progress that a later version has stored.
     void correct(Catalogue all) {
         StudentWork work = list.work();
         if (work.isProgressChecked()) {
@@ -45,11 +46,12 @@ record UnearnedProgress(LessonList list) {
         }
     }
 
-    /// The cases:
+    /// Whether a lesson is wrongly marked as done. The rules:
     ///
-    /// 1. A solved challenge has its solution. Only Vitrine's own course is older than that rule.
+    /// 1. A solved challenge has a stored solution. Vitrine's own course is exempt, because it is
+    ///    older than that rule.
     /// 2. A finished lesson has reached its last chapter.
-    /// 3. A finished lesson has no step to go on at, unless the student began it again. Then the
+    /// 3. A finished lesson has no step to resume at, unless the student began it again. Then the
     ///    first run has left answers to the questions after that step.
     private boolean isUnearned(Lesson lesson, Progress stored) {
         if (lesson.isChallenge()) {

@@ -55,10 +55,11 @@ public final class UserLessons {
 
     private Consumer<Path> onSaved = _ -> {};
 
-    /// Whether recorded steps are being tried.
+    /// Whether a trial run of the recorded steps is in progress.
     private boolean isBusy;
 
-    /// @param question names what a lesson leaves out, and runs its argument if the user agrees
+    /// @param question shows remarks on what a lesson leaves out, and runs its callback if the user
+    ///   agrees
     public UserLessons(
             LessonList lessons,
             TimeTravel travel,
@@ -99,7 +100,8 @@ public final class UserLessons {
         save(Catalogue.idOf(lesson) + "-copy.json", to -> withPrograms(lesson, to));
     }
 
-    /// The text of a copy. Its programs are written beside it.
+    /// Copies a lesson's programs into the folder of `to`, and returns the text for the copied
+    /// lesson file.
     private String withPrograms(Path original, Path to) {
         Lesson lesson = lessons.library().read(original);
         try {
@@ -117,7 +119,7 @@ public final class UserLessons {
                 : translated;
     }
 
-    /// Creates a lesson that shows what a step can do.
+    /// Creates a lesson from the template, which shows what a step can do.
     public void create() {
         save("my-lesson.json", to -> lessons.library().template());
     }
@@ -218,7 +220,7 @@ public final class UserLessons {
                 });
     }
 
-    /// `my-failover.json` is called `My failover`.
+    /// Derives a title from a file name: `my-failover.json` gives `My failover`.
     private static String title(Path file) {
         String words = Catalogue.idOf(file).replaceAll("[-_\\s]+", " ").strip();
         return words.isEmpty()
@@ -226,7 +228,7 @@ public final class UserLessons {
                 : Character.toUpperCase(words.charAt(0)) + words.substring(1);
     }
 
-    /// @param text creates the lesson's text for a file; fails with a sentence
+    /// @param text creates the lesson's text for a file; may throw with a message for the user
     private void save(String fileName, Function<Path, String> text) {
         Path to = choose(fileName);
         if (to != null) {
@@ -247,7 +249,8 @@ public final class UserLessons {
         return to;
     }
 
-    /// Writes nothing that Vitrine would refuse to read.
+    /// Validates the text as a lesson, writes it in the background, and adds the file to the list.
+    /// An invalid lesson is not written.
     private void write(Path to, Supplier<String> text) {
         commands.ask(
                 () -> {

@@ -17,7 +17,8 @@ import javafx.stage.FileChooser.ExtensionFilter;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/// Asks for a cluster to watch. The running one ends only after the other one has answered.
+/// Asks the user for an external cluster to watch, and connects to it. The running cluster ends
+/// only after the external one has answered.
 public record Watching(
         FreePlay freePlay, AddPopovers popovers, FilePrompt files, Commands commands) {
     private static final ExtensionFilter SETTINGS =

@@ -22,14 +22,14 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.Optional;
 
-/// What the first screen says after the student has killed a broker. It describes the present
-/// state, so it is true whatever the student kills or restarts, in any order.
+/// Writes the first screen's text after the student has killed a broker. The text describes the
+/// current state, so it is true after any order of kills and restarts.
 final class WelcomeAnswer {
-    /// A kitchen that has read nothing for this long waits.
+    /// The kitchen counts as waiting after this time without reading an order.
     private static final long IDLE_MS = 4_000;
 
-    /// @param brokers what became of the brokers
-    /// @param orders what follows for the orders
+    /// @param brokers the sentence about the state of the brokers
+    /// @param orders the sentence about the effect on the orders
     record Text(String brokers, String orders) {}
 
     private final NewsFeed feed = new NewsFeed();
@@ -41,9 +41,9 @@ final class WelcomeAnswer {
     /// When the kitchen last read an order; null if it has not since the last broker went down.
     private @Nullable Long readAtMs;
 
-    /// Takes each snapshot of one cluster.
+    /// Call it with each snapshot of one cluster.
     ///
-    /// @param phase of the episode on the screen
+    /// @param phase the text of the episode's shown phase
     /// @return empty until a broker has been down
     Optional<Text> take(Snapshot now, Optional<PhaseText> phase) {
         follow(now);
@@ -62,7 +62,7 @@ final class WelcomeAnswer {
                         .filter(each ->
                                 each.kind().isOfLeader() || each.kind() == News.Kind.IN_SYNC)
                         .toList();
-        // The line on the orders says what the clients suffer.
+        // Leave out findings about clients, because the sentence about the orders covers them.
         List<Finding> ofCluster =
                 findings.of(now)
                         .only(each ->
@@ -83,7 +83,8 @@ final class WelcomeAnswer {
                                         .strip()));
     }
 
-    /// The first screen has no button beside its sentence.
+    /// Returns the remedy for a trouble as text, because the first screen has no button beside its
+    /// sentence.
     private static String advice(Trouble trouble, Snapshot now) {
         boolean needsRestart =
                 trouble.kind() == Finding.Kind.NO_MAJORITY
@@ -93,7 +94,8 @@ final class WelcomeAnswer {
                 .strip();
     }
 
-    /// The picture shows orders and who took over, and no name of a partition.
+    /// Rewords a message to match the picture, which shows orders and the broker that took over,
+    /// but no partition names.
     private static Message asShown(Message text, Snapshot now) {
         if (News.isFailover(text)) {
             return Message.of(
@@ -156,7 +158,8 @@ final class WelcomeAnswer {
                         .allMatch(node -> node != null && node.state() == NodeState.RUNNING);
     }
 
-    /// A lesson's producer reports a failure after one hour without an answer.
+    /// Returns a sentence about the failed orders; empty for none. A lesson's producer reports a
+    /// failure after one hour without an answer.
     private static String givenUp(Snapshot now) {
         long failed = 0;
         for (ClientView client : now.clients()) {

@@ -38,7 +38,8 @@ final class WelcomePlay extends ForwardingAudience {
     @Override
     public void onWait(String text) {}
 
-    /// Without a majority the logs cannot be read, so a fact fails although nothing is lost.
+    /// Drops failed facts. Without a majority the logs cannot be read, so a fact fails although
+    /// nothing is lost.
     @Override
     public void onFact(FactResult result) {
         if (result.holds()) {

@@ -21,7 +21,8 @@ public final class AutoInputs {
 
     private AutoInputs() {}
 
-    /// Call it before the scene gets its other keys, so that these find the controls shown.
+    /// Call it before the scene gets its other key handlers, so that the controls are already shown
+    /// when those run.
     public static void install(Scene scene, LessonModel model) {
         scene.addEventFilter(ScrollEvent.SCROLL, _ -> model.auto().onInput());
         scene.addEventFilter(

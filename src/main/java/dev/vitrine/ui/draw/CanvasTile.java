@@ -19,7 +19,7 @@ final class CanvasTile {
     private final FontMeasure measure;
     private final Colour ground;
 
-    /// Its place in the whole canvas, in whole pixels.
+    /// The tile's bounds in the whole canvas, in whole pixels.
     private Box place = new Box(0, 0, 0, 0);
 
     /// @param ground the background
@@ -40,9 +40,9 @@ final class CanvasTile {
         canvas.setHeight(pixels.height());
     }
 
-    /// Paints its part of an area, if it has one.
+    /// Paints the part of an area that overlaps this tile, if any.
     ///
-    /// @param pixels whole pixels of the whole canvas
+    /// @param pixels the area, in whole pixels of the whole canvas
     void paint(Drawing drawing, Look look, Box pixels) {
         if (!place.overlaps(pixels)) {
             return;

@@ -13,8 +13,8 @@ import javafx.scene.shape.StrokeLineCap;
 final class CellPainter {
     static final double RADIUS = 2.5;
 
-    /// How far a Bézier's control point is from the corner, of the radius, to look like a quarter
-    /// of a circle.
+    /// The distance of a Bézier control point from the corner, as a fraction of the radius. The
+    /// curve then approximates a quarter circle.
     private static final double CORNER = 1 - 0.5522847498307933;
 
     static final double HATCH = 4.5;
@@ -23,7 +23,8 @@ final class CellPainter {
     static final double LOST_GROUND = 0.3;
     static final double GHOST = 0.6;
 
-    /// Share of the smaller side of a cell: large enough to be seen without its colour.
+    /// How far a cross extends from the centre, as a fraction of the cell's smaller side. The cross
+    /// must be recognisable without its colour.
     private static final double CROSS_REACH = 0.3;
 
     private static final double CROSS_REACH_MIN = 2.5;
@@ -88,7 +89,7 @@ final class CellPainter {
         g.fill();
     }
 
-    /// The lower half of each.
+    /// Fills the lower half of each cell.
     private void stump(Shape.Cells cells, int from, int to, Color color) {
         g.setFill(color);
         for (int i = from; i < to; i++) {
@@ -129,7 +130,7 @@ final class CellPainter {
         g.closePath();
     }
 
-    /// Upright bars, the first at the left edge.
+    /// Paints vertical bars in each cell, starting at its left edge.
     private void bars(Shape.Cells cells, int from, int to, Color color) {
         g.setFill(color);
         for (int i = from; i < to; i++) {

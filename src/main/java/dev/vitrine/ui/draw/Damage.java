@@ -12,10 +12,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Finds the areas in which a drawing differs from the one before. Only they are repainted.
+/// Finds the areas in which a drawing differs from the previous one, so that only these are
+/// repainted.
 ///
-/// Equal shapes in the same order give the same pixels. Of all other shapes, the old and the new
-/// area are damaged.
+/// Equal shapes in the same order give the same pixels. For every other shape, both its old and its
+/// new area need repainting.
 final class Damage {
     /// More areas than this are merged into fewer, larger ones.
     private static final int AREAS_MAX = 32;
@@ -54,8 +55,8 @@ final class Damage {
     }
 
     private static List<Box> changed(List<Shape> before, List<Shape> now) {
-        // In the drawing's order, so that the same change always gives the same areas: the hash of
-        // a shape differs from run to run, as that of an enum does.
+        // Keep the drawing's order, so that the same change always gives the same areas. The hash
+        // code of a shape differs from run to run, like that of an enum.
         Map<Shape, Deque<Integer>> places = new LinkedHashMap<>();
         for (int i = 0; i < before.size(); i++) {
             places.computeIfAbsent(before.get(i), absent -> new ArrayDeque<>()).addLast(i);
@@ -96,7 +97,7 @@ final class Damage {
         return damaged;
     }
 
-    /// The cells that were added to a run or removed from it.
+    /// Returns the bounds of the cells that were added to a run or removed from it.
     private static Box difference(Shape.Cells before, Shape.Cells now) {
         int same = Math.min(before.count(), now.count());
         Shape.Cells longer = before.count() > now.count() ? before : now;
@@ -129,7 +130,7 @@ final class Damage {
         areas.add(whole);
     }
 
-    /// The area that grows least when both are merged.
+    /// Returns the area that grows least when it is merged with `box`.
     private static Box nearest(Box box, List<Box> areas) {
         Box best = areas.getFirst();
         for (Box area : areas) {

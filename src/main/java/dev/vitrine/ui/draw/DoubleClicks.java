@@ -8,8 +8,8 @@ import javafx.scene.input.MouseEvent;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/// Lets a double click do one thing. The first click often puts another button under the mouse,
-/// such as *Show me* after *Continue*, or ↻ after ×.
+/// Makes a double click press only one button. The first click often puts another button under the
+/// mouse, such as *Show me* after *Continue*, or ↻ after ×.
 public final class DoubleClicks {
     private static final Object COUNTS_BOTH = new Object();
 
@@ -28,12 +28,14 @@ public final class DoubleClicks {
                 });
     }
 
-    /// For a button that people press several times in a row, such as one that counts votes.
+    /// Lets a button receive both clicks. Use it for buttons that people press repeatedly, such as
+    /// a vote counter.
     public static void countBoth(ButtonBase button) {
         button.getProperties().put(COUNTS_BOTH, true);
     }
 
-    /// Someone who goes on clicking is heard again.
+    /// Whether this is the second click of a pair. The third, fifth and later odd clicks count as
+    /// first clicks again.
     static boolean isSecond(MouseEvent event) {
         return event.getClickCount() > 0 && event.getClickCount() % 2 == 0;
     }

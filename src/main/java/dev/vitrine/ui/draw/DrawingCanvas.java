@@ -41,11 +41,11 @@ final class DrawingCanvas {
     private boolean isSplit;
     private Box pixels = new Box(0, 0, 0, 0);
 
-    /// What the pixels depend on, in addition to the drawing.
+    /// The parameters that determine the pixels, in addition to the drawing.
     ///
     /// @param width of the view, in pixels at 100 %
     /// @param resolution canvas pixels per pixel of the drawing
-    /// @param focus the element with the keyboard focus
+    /// @param focus the bounds of the element with the keyboard focus
     record Look(
             Theme theme,
             double width,
@@ -135,7 +135,7 @@ final class DrawingCanvas {
         tiles.subList(used, tiles.size()).clear();
     }
 
-    /// The next drawing is painted completely.
+    /// Forces a complete repaint of the next drawing.
     void forget() {
         painted = null;
     }

@@ -51,7 +51,7 @@ import java.util.function.UnaryOperator;
 /// All changes of one frame are drawn together, in the layout pass. A hidden view draws only when
 /// somebody asks for its [#drawing].
 public final class DrawingView extends Region {
-    /// How long a request is on its way in the picture while the clock runs at full speed.
+    /// The duration of a request's animation while the clock runs at full speed.
     public static final double TRAVEL_MS = 700;
 
     /// Canvas pixels per pixel of the drawing, in each direction.
@@ -73,7 +73,8 @@ public final class DrawingView extends Region {
 
     private final ObservableValue<Boolean> isShown = Visibility.of(this);
 
-    /// It is not managed, so its layout does not lay out the window again.
+    /// Redraws during the layout pass. It is unmanaged, so its layout requests do not lay out the
+    /// whole window.
     private final Region canvasUpdater =
             new Region() {
                 @Override
@@ -161,14 +162,14 @@ public final class DrawingView extends Region {
 
     /// Shows a snapshot.
     ///
-    /// @param nowMs the engine's time; ages and requests on their way follow it
+    /// @param nowMs the engine's time, which determines ages and the positions of moving requests
     public void show(Snapshot snapshot, long nowMs) {
         this.snapshot = snapshot;
         this.nowMs = Math.max(nowMs, snapshot.atMs());
         redraw();
     }
 
-    /// A frame of the screen. Animations advance.
+    /// Advances the animations. Call it in each frame.
     ///
     /// @param frameMs the pulse's time
     public void frame(long frameMs) {
@@ -189,7 +190,8 @@ public final class DrawingView extends Region {
         return selection;
     }
 
-    /// @param onPick is called when the user picks something here, also when it is selected already
+    /// @param onPick is called when the user picks a subject in this view, even if it is selected
+    ///   already
     public void setOnPick(Consumer<Subject> onPick) {
         this.onPick = onPick;
     }
@@ -204,8 +206,8 @@ public final class DrawingView extends Region {
         this.onDrawn = onDrawn;
     }
 
-    /// From now on a click on a record shows its tip at once, and selects nothing. For a view
-    /// without a panel for records.
+    /// From now on, a click on a record shows its tooltip at once, and selects nothing. Use it for
+    /// a view without a panel for records.
     public void tellRecords() {
         tellsRecords = true;
     }
@@ -215,7 +217,6 @@ public final class DrawingView extends Region {
         redraw();
     }
 
-    /// Records to highlight.
     public void setMarks(RecordHighlight highlight) {
         this.highlight = highlight;
         redraw();
@@ -227,14 +228,14 @@ public final class DrawingView extends Region {
         redraw();
     }
 
-    /// What a lesson points at.
+    /// Highlights the subjects that a lesson points at.
     public void pointOut(List<Subject> things) {
         pointedOut = List.copyOf(things);
         redraw();
     }
 
-    /// How long, of the engine's time, a request is on its way in the picture: [#TRAVEL_MS] at full
-    /// speed, less by as much as the clock is slowed. Zero or less shows none on their way.
+    /// Sets the duration of a request's animation, in the engine's time: [#TRAVEL_MS] at full
+    /// speed, divided by the clock's slowdown. Zero or less hides moving requests.
     public void setTravelMs(double travelMs) {
         this.travelMs = travelMs;
         redraw();
@@ -247,7 +248,7 @@ public final class DrawingView extends Region {
         redraw();
     }
 
-    /// How high the drawing is at a width, for a place that shows all of it.
+    /// Returns the drawing's height at a width, for a container that shows it without scrolling.
     public double heightAt(double width) {
         return source.draw(moment(width, 0), measure).height();
     }
@@ -257,7 +258,7 @@ public final class DrawingView extends Region {
         return drawingAt(width, height, measure);
     }
 
-    /// The same with the letters of another system.
+    /// Returns the drawing for this size with other font metrics, such as those of another system.
     public Drawing drawingAt(double width, double height, TextMeasure letters) {
         return overlay.apply(source.draw(moment(width, height), letters));
     }
@@ -268,7 +269,8 @@ public final class DrawingView extends Region {
         return drawing;
     }
 
-    /// The state that the current drawing shows. Without frames or a drawing it is the newest one.
+    /// Returns the snapshot that the current drawing shows. Without frames or a drawing, returns
+    /// the newest snapshot.
     public Snapshot drawnSnapshot() {
         if (frameMs == DrawingInput.NO_PULSE || !isShown.getValue()) {
             return snapshot;
@@ -277,12 +279,13 @@ public final class DrawingView extends Region {
         return isOutdated ? snapshot : source.drawnOf(snapshot);
     }
 
-    /// All that the view shows, one sentence a line.
+    /// Describes the whole view as text, one sentence per line.
     public String description() {
         return source.description(moment(getWidth(), getHeight()));
     }
 
-    /// The description takes a layout of its own, so it is made only when a screen reader asks.
+    /// Computes the description only when a screen reader asks, because it needs a layout of its
+    /// own.
     @Override
     public Object queryAccessibleAttribute(AccessibleAttribute attribute, Object... parameters) {
         return attribute == AccessibleAttribute.TEXT && (focusedElement == null || !isFocused())
@@ -303,14 +306,15 @@ public final class DrawingView extends Region {
         return scrollY;
     }
 
-    /// Shows a node over the drawing. The caller places it, and the mouse ignores it.
+    /// Shows a node over the drawing. The caller positions the node, and mouse events pass through
+    /// it.
     public void addOver(Node node) {
         node.setManaged(false);
         node.setMouseTransparent(true);
         getChildren().add(node);
     }
 
-    /// The thing that the keyboard has moved to since the selection last changed.
+    /// The subject that the user has focused with the keyboard since the selection last changed.
     public Optional<Subject> focusedSubject() {
         return Optional.ofNullable(isFocused() && hasWalked ? focusedElement : null)
                 .map(drawing()::element)
@@ -515,7 +519,8 @@ public final class DrawingView extends Region {
         }
     }
 
-    /// The keys for the gestures of the wheel, at the middle of the view.
+    /// Maps keys to scroll and zoom gestures at the centre of the view. Returns whether the view
+    /// moved.
     private boolean moveBy(KeyCode code) {
         double x = getWidth() / 2;
         double y = getHeight() / 2;

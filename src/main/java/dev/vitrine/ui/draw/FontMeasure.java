@@ -11,10 +11,10 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// Widths by the bundled fonts. A thin space in JetBrains Mono, which has none, is half a digit in
-/// whole pixels, here and in the [Painter].
+/// Measures text widths with the bundled fonts. JetBrains Mono has no thin space, so this class and
+/// the [Painter] use half a digit's width, rounded down to whole pixels.
 public final class FontMeasure implements TextMeasure {
-    /// Widths cached per text style; then the cache is cleared.
+    /// The maximum number of cached widths per text style. A full cache is cleared.
     private static final int REMEMBERED_MAX = 4_000;
 
     private final Map<TextStyle, Map<String, Double>> remembered = new EnumMap<>(TextStyle.class);

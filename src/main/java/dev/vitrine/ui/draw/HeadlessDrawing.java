@@ -12,7 +12,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/// JavaFX without a display, for drawing pictures.
+/// Runs JavaFX without a display, to draw pictures.
 public final class HeadlessDrawing {
     /// How long a picture may take, including the start of JavaFX.
     private static final long PICTURE_MS_MAX = 60_000;

@@ -9,11 +9,11 @@ import javafx.scene.shape.ArcType;
 import javafx.scene.shape.StrokeLineCap;
 import javafx.scene.text.TextAlignment;
 
-/// Draws signs as lines, since the bundled fonts lack some of them.
+/// Draws icons from lines and shapes, because the bundled fonts lack some of the glyphs.
 final class Icons {
     private static final double PEN = 1.6;
 
-    /// The one sign that Inter has.
+    /// The only icon that is drawn as text, because the font Inter has its glyph.
     private static final String RESTART_SIGN = "↻";
 
     private static final double RESTART_SIZE = 15;

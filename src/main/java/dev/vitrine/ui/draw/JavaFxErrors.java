@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// Standard error while JavaFX starts or the window is open. JavaFX catches the errors of its
-/// renderer and only prints them, so this stream takes them to the error log.
+/// Replaces standard error while JavaFX starts or the window is open. JavaFX catches the errors of
+/// its renderer and only prints them, so this stream forwards them to the error log.
 ///
-/// After a signal, JavaFX ends its renderer while a frame is under way. That frame fails, which is
-/// no bug, so errors of JavaFX are dropped then.
+/// After a signal, JavaFX ends its renderer in the middle of a frame. That frame fails, which is no
+/// bug, so JavaFX errors are dropped during shutdown.
 public final class JavaFxErrors extends PrintStream {
     private static final String THROWABLE = Throwable.class.getName();
     private static final Pattern JAVAFX =
@@ -25,7 +25,7 @@ public final class JavaFxErrors extends PrintStream {
     /// Enough to get past the methods of [Throwable], which call themselves for each cause.
     private static final int FRAMES_MAX = 32;
 
-    /// All that JavaFX throws when no renderer could load its library.
+    /// Matches the only messages that JavaFX throws when no renderer could load its library.
     private static final Pattern NO_RENDERER =
             Pattern.compile("no suitable pipeline found|No toolkit found");
 
@@ -53,7 +53,8 @@ public final class JavaFxErrors extends PrintStream {
         }
     }
 
-    /// JavaFX prints the true reason first. What it throws later is about other places to look.
+    /// Returns the missing native library that caused an error. Prefers the library that JavaFX
+    /// printed, because the later exception only concerns fallback locations.
     private Optional<UnloadedLibrary> libraryBehind(Throwable error) {
         Optional<UnloadedLibrary> thrown = UnloadedLibrary.behind(error);
         return thrown.isPresent() || NO_RENDERER.matcher(error.toString()).find()
@@ -68,7 +69,8 @@ public final class JavaFxErrors extends PrintStream {
         }
     }
 
-    /// A stack trace is printed as its exception, and then a text for each further line.
+    /// Intercepts the stack traces that JavaFX prints. A stack trace arrives as the exception
+    /// object, followed by a string for each further line.
     @Override
     public void println(@Nullable Object line) {
         if (!isStackTraceOfJavaFx()) {
@@ -96,7 +98,8 @@ public final class JavaFxErrors extends PrintStream {
                         .anyMatch(JAVAFX.asMatchPredicate());
     }
 
-    /// Java has no other way to ask. A hook of our own could run later than that of JavaFX.
+    /// Whether the JVM is shutting down. Java reveals that only by refusing to remove a shutdown
+    /// hook. Our own hook could run later than the hook of JavaFX.
     private static boolean isExiting() {
         try {
             Runtime.getRuntime().removeShutdownHook(Thread.currentThread());

@@ -7,10 +7,11 @@ import javafx.scene.input.KeyEvent;
 
 import java.util.Locale;
 
-/// Gives a pressed key the code of the character that it types. On Linux, JavaFX reports the French
-/// key for 3 as a quotation mark, and has no code for a Russian letter.
+/// Corrects the key codes of non-English keyboards to match the typed character. On Linux, JavaFX
+/// reports the French key for 3 as a quotation mark, and has no code for a Russian letter.
 public final class KeyboardLayouts {
-    /// The letters of a Russian keyboard, and what an English one has in their places.
+    /// The letters of a Russian keyboard, and the characters on the same keys of an English
+    /// keyboard.
     private static final String RUSSIAN = "йцукенгшщзхъфывапролджэячсмитьбю";
 
     private static final String ENGLISH = "qwertyuiop[]asdfghjkl;'zxcvbnm,.";
@@ -24,7 +25,8 @@ public final class KeyboardLayouts {
                 next.dispatchEvent(event instanceof KeyEvent key ? corrected(key) : event, tail));
     }
 
-    /// The character of a typed key. A Russian letter counts as the English key in its place.
+    /// Returns the character of a typed key. A Russian letter is mapped to the English character on
+    /// the same key.
     public static String character(KeyEvent typed) {
         return inEnglish(typed.getCharacter());
     }

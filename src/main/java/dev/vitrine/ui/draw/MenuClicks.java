@@ -6,15 +6,16 @@ import javafx.scene.Scene;
 import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
 
-/// Lets a click that asks for a menu do nothing else. On macOS, JavaFX reports Ctrl-click as a
-/// request for a menu, and also as a click of the primary button.
+/// Ensures that a click for a context menu has no other effect. On macOS, JavaFX reports Ctrl-click
+/// as a request for a menu, and also as a click of the primary button.
 public final class MenuClicks {
     /// Whether the last press began a Ctrl-click. The user may let go of Ctrl before the button.
     private boolean isCtrlClick;
 
     private MenuClicks() {}
 
-    /// From now on such a click reaches no node of the scene. The request for the menu does.
+    /// Installs filters that consume clicks for a context menu. The menu request itself still
+    /// reaches the nodes of the scene.
     public static void install(Scene scene) {
         MenuClicks clicks = new MenuClicks();
         scene.addEventFilter(MouseEvent.MOUSE_PRESSED, clicks::pressed);
@@ -39,7 +40,8 @@ public final class MenuClicks {
         }
     }
 
-    /// An open menu takes the press that closes it, so a click can come without one.
+    /// Checks the click itself too, because it can arrive without a press: an open menu consumes
+    /// the press that closes it.
     private void clicked(MouseEvent event) {
         if (isCtrlClick || asksForMenu(event)) {
             event.consume();

@@ -14,14 +14,15 @@ import javafx.scene.transform.Transform;
 
 import org.jspecify.annotations.Nullable;
 
-/// Draws moments without a window, one after the other. For the JavaFX thread.
+/// Renders snapshots to images without a window, one after the other. Use it only on the JavaFX
+/// thread.
 public final class OffscreenRenderer {
     private final DrawingView view;
     private final StackPane root;
     private final SnapshotParameters parameters = new SnapshotParameters();
 
     /// @param width of the drawing at 100 %
-    /// @param scale pixels of the picture for each of the drawing's
+    /// @param scale image pixels per pixel of the drawing
     public OffscreenRenderer(
             DrawingSource source,
             @Nullable Subject selection,
@@ -49,7 +50,7 @@ public final class OffscreenRenderer {
         return root.snapshot(parameters, null);
     }
 
-    /// The next frame of a film, in which records travel.
+    /// Renders the next frame of a film. It also advances the animations, so that records move.
     public WritableImage frame(Snapshot snapshot, long nowMs) {
         view.frame(nowMs);
         return picture(snapshot, nowMs);

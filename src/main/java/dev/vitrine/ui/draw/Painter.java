@@ -117,7 +117,8 @@ final class Painter {
         }
     }
 
-    /// Plain rectangles are much faster than rounded ones in the software renderer.
+    /// Paints a plate with plain rectangles, for an area that does not touch its corners. In the
+    /// software renderer, these are much faster than rounded rectangles.
     private void betweenCorners(Shape.Plate plate) {
         Box box = plate.box();
         Paint fill = plate.fill();

@@ -24,14 +24,14 @@ import javax.imageio.ImageIO;
 import javax.imageio.stream.ImageOutputStream;
 import javax.imageio.stream.MemoryCacheImageOutputStream;
 
-/// Still pictures, with or without a display.
+/// Renders still images and writes them as PNG, with or without a display.
 public final class Picture {
     private Picture() {}
 
-    /// Draws a moment. On the JavaFX thread; needs no window.
+    /// Renders a snapshot. Call it on the JavaFX thread; it needs no window.
     ///
     /// @param width of the drawing at 100 %
-    /// @param scale pixels of the picture for each of the drawing's
+    /// @param scale image pixels per pixel of the drawing
     public static WritableImage of(
             DrawingSource source,
             Snapshot snapshot,
@@ -45,7 +45,7 @@ public final class Picture {
                 .picture(snapshot, nowMs);
     }
 
-    /// The picture's pixels, 0xAARRGGBB.
+    /// Copies a JavaFX image into an opaque AWT image, whose pixels are stored as 0xAARRGGBB.
     public static BufferedImage pixels(Image image) {
         int width = (int) image.getWidth();
         int height = (int) image.getHeight();
@@ -56,14 +56,14 @@ public final class Picture {
         return pixels;
     }
 
-    /// Writes a picture as PNG, and the folders above it when they are missing.
+    /// Writes an image as PNG, and creates missing parent folders.
     ///
     /// @throws IOException when the file cannot be written
     public static void write(Image image, Path file) throws IOException {
         write(pixels(image), file);
     }
 
-    /// As [#write(Image, Path)].
+    /// Writes an AWT image as PNG, like [#write(Image, Path)].
     public static void write(BufferedImage image, Path file) throws IOException {
         Path folder = file.toAbsolutePath().getParent();
         if (folder != null) {

@@ -16,9 +16,9 @@ import java.util.stream.Stream;
 /// however large the pictures are.
 ///
 /// @param picture the second picture, with a frame around each area that differs
-/// @param pixels how many differ in all
-/// @param pixelsInTile how many differ in the worst tile
-/// @param areas those that differ
+/// @param pixels the total number of differing pixels
+/// @param pixelsInTile the number of differing pixels in the worst tile
+/// @param areas the areas that contain differing pixels
 public record PictureDifference(
         BufferedImage picture, int pixels, int pixelsInTile, List<Box> areas) {
     /// The side of a tile, in pixels.
@@ -69,8 +69,9 @@ public record PictureDifference(
                         .toList());
     }
 
-    /// Row by row, with the colour in the three low bytes. `getRGB` converts each pixel by itself,
-    /// which takes longer than drawing the picture. So the two usual types are copied.
+    /// Returns the pixels row by row, with the colour in the three low bytes. Copies the raster
+    /// directly for the two usual image types, because `getRGB` converts pixel by pixel and takes
+    /// longer than drawing the picture.
     private static int[] pixels(BufferedImage image) {
         int width = image.getWidth();
         int height = image.getHeight();
@@ -104,7 +105,8 @@ public record PictureDifference(
         return pixelsInTile > OFF_IN_TILE_MAX;
     }
 
-    /// The tiles that differ, with room for a frame. Neighbours are one area.
+    /// Returns the bounds of the differing tiles, enlarged for a frame. Merges neighbouring tiles
+    /// into one area.
     private static List<Rectangle> areas(int[] tiles, int columns) {
         List<Rectangle> areas = new ArrayList<>();
         for (int tile = 0; tile < tiles.length; tile++) {

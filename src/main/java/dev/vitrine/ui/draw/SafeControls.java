@@ -9,12 +9,14 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.concurrent.atomic.AtomicReference;
 
-/// Keeps controls of JavaFX out of states in which they, or their listeners, throw an exception.
+/// Workarounds that keep JavaFX controls out of states in which they, or their listeners, throw an
+/// exception.
 public final class SafeControls {
     private SafeControls() {}
 
-    /// Drops a drag on a part of the slider that has not got the press. An open menu takes the
-    /// press that closes it, and the controls beside a slider can move under the mouse.
+    /// Ignores a drag on a part of the slider that did not receive the press. That happens because
+    /// an open menu consumes the press that closes it, or because the controls beside the slider
+    /// move under the mouse.
     public static Slider guard(Slider slider) {
         AtomicReference<@Nullable EventTarget> pressed = new AtomicReference<>();
         slider.addEventFilter(MouseEvent.MOUSE_PRESSED, event -> pressed.set(event.getTarget()));
@@ -28,8 +30,8 @@ public final class SafeControls {
         return slider;
     }
 
-    /// Gives the box its value back when a key clears the selection, as Shift and Page Up do. Call
-    /// it before a listener is added.
+    /// Restores the box's value when a key clears the selection, as Shift and Page Up do. Call it
+    /// before adding any listener.
     public static <T> void keepValue(ComboBox<T> box) {
         box.valueProperty()
                 .addListener((_, before, now) -> {

@@ -27,7 +27,8 @@ record SvgCells(Shape.Cells cells, Function<Paint, String> colors) {
         };
     }
 
-    /// The ground of the cells, with a share of their colour.
+    /// Fills the cells with their background, and tints it with their colour at the opacity
+    /// `share`.
     private String pale(double share) {
         return fill(rounded(0), cells.on()) + faint(fill(rounded(0), cells.paint()), share);
     }

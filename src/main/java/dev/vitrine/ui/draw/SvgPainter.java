@@ -22,7 +22,7 @@ public final class SvgPainter {
         this.colors = colors;
     }
 
-    /// The elements of one shape.
+    /// Returns the SVG elements of one shape.
     ///
     /// @param colors gives the CSS value of a colour
     public static String of(Shape shape, Function<Paint, String> colors) {
@@ -31,7 +31,7 @@ public final class SvgPainter {
         return painter.svg.toString();
     }
 
-    /// Shows one part of some elements at another place.
+    /// Wraps SVG elements in a nested `svg`, which shows their area `from` at the bounds `to`.
     public static String moved(String elements, Box from, Box to) {
         return "<svg x='%s' y='%s' width='%s' height='%s' viewBox='%s %s %s %s'>%s</svg>"
                 .formatted(

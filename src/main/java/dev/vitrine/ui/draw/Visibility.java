@@ -5,7 +5,7 @@ import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.stage.Stage;
 
-/// Tells a node whether it can be seen, so that a hidden one does no work.
+/// Observes whether a node is visible on the screen, so that a hidden node can skip its work.
 public final class Visibility {
     private Visibility() {}
 

@@ -18,7 +18,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/// Plays one version of a lesson beside the window. All methods are for the JavaFX thread.
+/// Checks one version of a lesson by playing it on a background thread. All methods are for the
+/// JavaFX thread.
 final class BackgroundCheck implements AutoCloseable {
     /// How long a stopped check may need to end its cluster.
     private static final long END_MS_MAX = 10_000;
@@ -60,7 +61,7 @@ final class BackgroundCheck implements AutoCloseable {
                 outcome = played.play(onChange);
             }
         } catch (InterruptedException e) {
-            // A newer version is checked.
+            // The check was stopped, usually for a newer version.
         } catch (RuntimeException e) {
             if (!Thread.interrupted()) {
                 Failures.reportIfBug(e);
@@ -88,13 +89,13 @@ final class BackgroundCheck implements AutoCloseable {
         return played;
     }
 
-    /// Empty while it runs.
+    /// Empty while the check runs, and if it was stopped early.
     Optional<Outcome> outcome() {
         return Optional.ofNullable(outcome);
     }
 
-    /// Why a step fails; empty if it does not. The last step of a chapter answers for the chapter's
-    /// facts.
+    /// Returns why a step fails; empty if it does not. A failed fact of a whole chapter is reported
+    /// at the chapter's last step.
     String failure(int step) {
         Outcome known = outcome;
         if (known == null) {
@@ -122,7 +123,7 @@ final class BackgroundCheck implements AutoCloseable {
                 .orElse("");
     }
 
-    /// The steps so far can still be drawn.
+    /// Interrupts the check. The steps played so far can still be drawn.
     void stop() {
         thread.interrupt();
     }

@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/// The lesson in the editor. Each change is saved soon, and checked if it can change a run. All
-/// methods are for the JavaFX thread.
+/// The state of the lesson in the editor. Saves each change after a short delay, and checks the
+/// lesson again if the change can affect a run. All methods are for the JavaFX thread.
 final class EditorModel implements AutoCloseable {
     private static final Duration SAVE_AFTER = Duration.millis(400);
 
@@ -27,7 +27,8 @@ final class EditorModel implements AutoCloseable {
     private final PauseTransition saving = new PauseTransition(SAVE_AFTER);
     private BackgroundCheck check;
 
-    /// Gives the pictures that the newest check has not reached yet; null for none.
+    /// An earlier check, which supplies pictures for the steps that the newest check has not
+    /// reached yet; null for none.
     private @Nullable BackgroundCheck earlier;
 
     private String trouble = "";
@@ -51,7 +52,7 @@ final class EditorModel implements AutoCloseable {
         return check;
     }
 
-    /// A run in which a step has ended.
+    /// Returns the newest run that has finished this step; empty for none.
     Optional<PlayedSteps> played(int step) {
         return Stream.concat(Stream.of(check), Stream.ofNullable(earlier))
                 .map(BackgroundCheck::played)
@@ -66,7 +67,8 @@ final class EditorModel implements AutoCloseable {
         return trouble;
     }
 
-    /// Whether the user must choose between this version and that of another program.
+    /// Whether another program has changed the file, so that the user must choose between the two
+    /// versions.
     boolean hasConflict() {
         return hasConflict;
     }
@@ -89,7 +91,7 @@ final class EditorModel implements AutoCloseable {
         return edit(() -> file.change(change.apply(document()), field));
     }
 
-    /// Joins a step with the next, without the facts that the next one makes false.
+    /// Merges a step with the next one. Drops the facts that the next step makes false.
     void join(int step) {
         change(
                 "",
@@ -117,7 +119,7 @@ final class EditorModel implements AutoCloseable {
         edit(file::redo);
     }
 
-    /// Ends a conflict.
+    /// Resolves a conflict: overwrites the file if `keepsOwn`, and otherwise reloads it.
     void choose(boolean keepsOwn) {
         edit(() -> {
             if (keepsOwn) {
@@ -185,9 +187,9 @@ final class EditorModel implements AutoCloseable {
         return Optional.of(writeFailure).filter(why -> !why.isEmpty());
     }
 
-    /// Saves for the last time. A version that cannot go into its file goes beside it.
+    /// Saves for the last time. If the lesson's file cannot be written, saves a copy beside it.
     ///
-    /// @return what the user should know; empty for nothing
+    /// @return a message for the user; empty for none
     String finish() {
         try {
             return file.isSaved() || save() ? "" : say("Saved: %s", file.saveBeside());

@@ -39,7 +39,7 @@ public final class EditorPage extends BorderPane {
 
     private static final double FIELDS_SHARE = 0.3;
 
-    /// What the page needs of the window.
+    /// The window's callbacks for the page.
     public interface Actions {
         void showLessons();
 
@@ -74,10 +74,11 @@ public final class EditorPage extends BorderPane {
     private StepForm form;
     private TextRow row;
 
-    /// From 0; -1 for the lesson as a whole.
+    /// The index of the selected step, from 0; -1 for the lesson as a whole.
     private int step;
 
-    /// Whether the steps are changing, so that the fields may belong to none.
+    /// Whether a rebuild is in progress. The fields may then belong to a step that no longer
+    /// exists.
     private boolean isRebuilding;
 
     public EditorPage(EditedFile file, Actions actions, Sharing sharing) {
@@ -155,7 +156,7 @@ public final class EditorPage extends BorderPane {
         return model.document();
     }
 
-    /// Saves the changes that wait for it.
+    /// Saves the pending changes, if any.
     public void save() {
         if (!model.isSaved()) {
             model.save();
@@ -178,7 +179,7 @@ public final class EditorPage extends BorderPane {
         });
     }
 
-    /// Makes a change after which the list and the fields must be filled again.
+    /// Runs a change, and then refills the list of steps and the fields.
     private void rebuild(Runnable change) {
         isRebuilding = true;
         change.run();
@@ -263,7 +264,8 @@ public final class EditorPage extends BorderPane {
         }
     }
 
-    /// The user comes back to the page. Another program may have changed the file meanwhile.
+    /// Call it when the user returns to the page. Saves, which detects whether another program has
+    /// changed the file meanwhile.
     public void enter() {
         model.save();
         steps.requestFocus();
@@ -275,7 +277,7 @@ public final class EditorPage extends BorderPane {
 
     /// Saves the lesson and ends its check.
     ///
-    /// @return what the user should know; empty for nothing
+    /// @return a message for the user; empty for none
     public String close() {
         try (model) {
             return model.finish();

@@ -42,11 +42,12 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/// The picture of a step, and below it the text that is being edited, as students read it. While
-/// words are selected, a click on the picture makes them a reference.
+/// The editor's preview: the picture of a step, and below it the edited text as students read it.
+/// While text is selected, a click on the picture turns the selection into a reference.
 @SuppressWarnings("NullAway.Init")
 final class EditorStage extends BorderPane {
-    /// A lesson draws most signs only for a reference. These are drawn while one can be made.
+    /// The extra signs that are drawn while the user can create a reference. A lesson normally
+    /// draws most signs only if a text refers to them.
     private static final List<Reference> OFFERED =
             Stream.of(
                             Sign.LEADER,
@@ -121,7 +122,7 @@ final class EditorStage extends BorderPane {
         Objects.requireNonNull(row).link(address);
     }
 
-    /// Lists what the selected words can refer to.
+    /// Opens a menu of the subjects and signs that the selected text can refer to.
     void listThings() {
         if (row != null && shown != null && isLinking()) {
             Lesson lesson = model.document().lesson();
@@ -153,7 +154,8 @@ final class EditorStage extends BorderPane {
         }
     }
 
-    /// @param text decides whether the picture is that before or after the step
+    /// @param text the edited text; it determines whether the picture shows the state before or
+    ///   after the step
     void show(int step, TextRow text) {
         row = text;
         Shown next =
@@ -177,7 +179,8 @@ final class EditorStage extends BorderPane {
         list.setVisible(isLinking());
     }
 
-    /// Most keys change no reference, and need no new picture.
+    /// Passes the lesson's references to the picture. Redraws only if they have changed, which most
+    /// keystrokes do not cause.
     private void word(int step) {
         Lesson lesson = model.document().lesson();
         List<Object> next =
@@ -189,8 +192,8 @@ final class EditorStage extends BorderPane {
                                 .map(each -> each.phrase() + each.address())
                                 .toList());
         if (picture != null && !next.equals(worded)) {
-            // Without references the picture has its usual signs, and must not move away from the
-            // mouse.
+            // A lesson without references already shows its usual signs. More signs could move the
+            // picture under the mouse.
             picture.word(lesson, isLinking() && lesson.hasReferences() ? OFFERED : List.of());
             stage.redraw();
         }
@@ -224,7 +227,7 @@ final class EditorStage extends BorderPane {
                                 : "");
     }
 
-    /// Those of the text that is being edited.
+    /// Returns the references of the text that is being edited.
     private Stream<Reference> references() {
         TextRow text = row;
         return picture == null || text == null
@@ -271,7 +274,7 @@ final class EditorStage extends BorderPane {
         fit();
     }
 
-    /// The picture is scaled as a whole, so that it has the arrangement that students get.
+    /// Scales the picture as a whole, so that it keeps the layout that students see.
     private void fit() {
         double scale =
                 Math.min(

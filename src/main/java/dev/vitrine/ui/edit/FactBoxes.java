@@ -20,7 +20,8 @@ final class FactBoxes extends FlowPane {
     private final EditorModel model;
     private final int step;
 
-    /// By the facts' texts. A dropped fact keeps its box, so that it can come back.
+    /// The check boxes, by the text of their fact. A removed fact keeps its box, so that the user
+    /// can add it again.
     private final Map<String, CheckBox> boxes = new HashMap<>();
 
     FactBoxes(EditorModel model, int step) {

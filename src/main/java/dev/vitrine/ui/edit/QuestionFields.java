@@ -39,7 +39,7 @@ final class QuestionFields extends VBox {
     private final MenuButton menu = new MenuButton();
     private final Label answer = new Label();
 
-    /// @param rows makes the field for a place
+    /// @param rows creates the text field for a JSON pointer into the lesson file
     QuestionFields(EditorModel model, int step, Function<String, TextRow> rows) {
         this.model = model;
         this.step = step;

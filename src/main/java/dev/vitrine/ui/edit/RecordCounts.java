@@ -13,8 +13,8 @@ import javafx.scene.control.TextField;
 import javafx.scene.control.TextFormatter;
 import javafx.scene.layout.FlowPane;
 
-/// A field for each number of records that a step sends. A number counts after Enter, or when its
-/// field loses the focus.
+/// A number field for each action of a step that sends records. A new number is applied on Enter,
+/// or when its field loses the focus.
 final class RecordCounts extends FlowPane {
     private static final int COLUMNS = 6;
     private static final NumberInput RECORDS = NumberInput.ofCount(1, LessonProducer.SEND_MAX);

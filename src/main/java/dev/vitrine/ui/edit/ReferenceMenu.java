@@ -26,13 +26,13 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// Lists by plain names what a text can refer to: the things on the stage, and each sign that is
-/// true there.
+/// Builds the menu of targets that a text can refer to, by their plain names: the subjects on the
+/// stage, and each sign that applies there.
 ///
-/// @param drawWith gives the elements of the picture if a text also refers to these signs
-/// @param link gets the chosen address
+/// @param drawWith returns the picture's elements as if a text also referred to these signs
+/// @param link receives the chosen address
 record ReferenceMenu(Function<List<Sign>, List<DrawnElement>> drawWith, Consumer<String> link) {
-    /// @param canPin a pin needs an explanation and a fact
+    /// @param canPin whether to offer pins, which need an explanation and a fact
     ContextMenu create(boolean canPin) {
         List<DrawnElement> things =
                 drawWith.apply(List.of()).stream()
@@ -44,8 +44,7 @@ record ReferenceMenu(Function<List<Sign>, List<DrawnElement>> drawWith, Consumer
         if (canPin) {
             menus.add(menu(say(Sign.PIN.title()), Sign.PIN.word() + ": ", things));
         }
-        // Each sign is drawn alone, because signs compete for room, and some change the
-        // arrangement.
+        // Draw each sign separately, because signs compete for space, and some change the layout.
         Stream.of(Sign.values())
                 .sorted(
                         Comparator.comparing(

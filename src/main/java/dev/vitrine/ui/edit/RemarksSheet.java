@@ -9,7 +9,8 @@ import javafx.scene.layout.VBox;
 
 import java.util.List;
 
-/// Names what a lesson leaves out of free play, before it is saved.
+/// A confirmation sheet before free play is saved as a lesson. It lists the parts that the lesson
+/// leaves out.
 @SuppressWarnings("NullAway.Init")
 public final class RemarksSheet extends VBox {
     @FXML private Label remarks;

@@ -34,10 +34,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Writes what others get of a lesson: the stage of a step, the web page and the hand-out. On the
-/// JavaFX thread.
+/// Exports a lesson for other people: a slide of a step, the web page and the hand-out. Use it only
+/// on the JavaFX thread.
 public final class Sharing implements AutoCloseable {
-    /// Of what a command prints, this much is shown.
+    /// The limit for the part of a command's error output that is shown.
     private static final int MESSAGE_BYTES_MAX = 600;
 
     private final FilePrompt files;
@@ -52,7 +52,8 @@ public final class Sharing implements AutoCloseable {
         this.notifications = notifications;
     }
 
-    /// For the step that the lesson view shows; none if it shows no step, or hides the stage.
+    /// Returns the export items for the step in the lesson view; none if the view shows no step, or
+    /// hides the stage.
     public List<MenuItem> slides(LessonModel shown) {
         Lesson lesson = shown.lessonProperty().get();
         if (lesson == null
@@ -66,10 +67,10 @@ public final class Sharing implements AutoCloseable {
         return step < 0 || lesson.isChallenge() ? List.of() : slides(lesson, step);
     }
 
-    /// An item for each format. The lesson is played up to the step, so the user can go on
-    /// meanwhile.
+    /// Returns a menu item for each slide format. An item plays the lesson up to the step in the
+    /// background, so the user can go on meanwhile.
     ///
-    /// @param step from 0 through all chapters
+    /// @param step the index over all chapters, from 0
     public List<MenuItem> slides(Lesson lesson, int step) {
         return Stream.of(SlideFormat.values())
                 .map(format ->
@@ -95,7 +96,7 @@ public final class Sharing implements AutoCloseable {
                 .toList();
     }
 
-    /// @param saved a document that its file has
+    /// @param saved a document without unsaved changes, because the export reads its file
     List<MenuItem> pages(LessonDocument saved) {
         return List.of(
                 page("page", say("Web page…"), saved, ".html", "export", "--html"),

@@ -13,11 +13,11 @@ import dev.vitrine.picture.shapes.SignMeaning;
 import java.util.Comparator;
 import java.util.Optional;
 
-/// Finds what a reference must say to mean an element of the stage.
+/// Computes the address by which a reference names an element of the stage.
 final class StageAddresses {
     private StageAddresses() {}
 
-    /// That of the smallest element at a point that a text can refer to.
+    /// Returns the address of the smallest element at a point that a text can refer to.
     static Optional<String> at(double x, double y, Drawing drawing) {
         return drawing.elements().stream()
                 .filter(each -> each.bounds().contains(x, y))

@@ -35,7 +35,7 @@ final class StepCell extends ListCell<Integer> {
         update();
     }
 
-    /// Shows the present texts. The cell keeps its nodes, so that no click is lost.
+    /// Refreshes the texts. The cell keeps its nodes, so that no click is lost.
     void update() {
         Integer index = getItem();
         Lesson lesson = model.document().lesson();

@@ -24,7 +24,7 @@ final class StepForm extends GridPane {
     private final TextRow first;
 
     /// @param index of the step; -1 for the lesson
-    /// @param onUse gets the text that has the focus, also when its selection changes
+    /// @param onUse receives a text row when it gains the focus, and when its selection changes
     StepForm(EditorModel model, int index, Consumer<TextRow> onUse) {
         this.model = model;
         this.onUse = onUse;
@@ -114,12 +114,12 @@ final class StepForm extends GridPane {
         addRow(getRowCount(), label, field);
     }
 
-    /// The text that the picture belongs to until another one gets the focus.
+    /// The text row that the preview shows until another row gets the focus.
     TextRow first() {
         return first;
     }
 
-    /// Shows what the check has found. The text fields stay as they are.
+    /// Shows the results of the check. The text fields stay unchanged.
     void update() {
         updates.forEach(Runnable::run);
     }

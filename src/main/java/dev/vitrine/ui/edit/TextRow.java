@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
-/// The field for one text of a lesson file. Each key changes the document.
+/// The field for one text of a lesson file. Each keystroke changes the document.
 final class TextRow {
     private static final Pattern REFERS = Pattern.compile(".*/(narrate|question|yourTurn|explain)");
 
@@ -65,7 +65,7 @@ final class TextRow {
         return text;
     }
 
-    /// Whether students read it after the step has acted.
+    /// Whether students read this text after the step's actions.
     boolean isResult() {
         return !canRefer() || place.endsWith("/explain");
     }
@@ -74,14 +74,14 @@ final class TextRow {
         return isOfStep && REFERS.matcher(place).matches();
     }
 
-    /// The words that a click on the stage would make a reference; empty for none.
+    /// The selected text, which a click on the stage would turn into a reference; empty for none.
     String selection() {
         return canRefer() ? field.getSelectedText().strip() : "";
     }
 
     void link(String address) {
         IndexRange words = field.getSelection();
-        // The mouse often misses a letter.
+        // Extend the selection to whole words, because the mouse often misses a letter.
         BreakIterator breaks = BreakIterator.getWordInstance(Texts.locale());
         breaks.setText(text.plain());
         field.positionCaret(words.getEnd());

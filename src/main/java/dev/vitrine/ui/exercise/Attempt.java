@@ -91,7 +91,7 @@ final class Attempt implements AutoCloseable {
         return Optional.ofNullable(failure);
     }
 
-    /// Those that have begun, in their order.
+    /// The tests that have begun, in order.
     List<WatchedTest> tests() {
         return tests;
     }
@@ -129,7 +129,8 @@ final class Attempt implements AutoCloseable {
         });
     }
 
-    /// A stop ends the wait, because the JavaFX thread may itself be waiting for the end.
+    /// Runs a change on the JavaFX thread, and waits for it. A stop ends the wait, because the
+    /// JavaFX thread may itself be waiting for the tests to end.
     private void now(Runnable change) {
         CompletableFuture<Void> done =
                 CompletableFuture.runAsync(
@@ -142,7 +143,8 @@ final class Attempt implements AutoCloseable {
     }
 
     private final class Listener implements TestListener {
-        /// Lines that the window has not got yet. The tests limit them. Guarded by itself.
+        /// The program's events that the window has not received yet. The tests limit their number.
+        /// Guarded by itself.
         private final List<ProgramEvent> waiting = new ArrayList<>();
 
         private LongSupplier clock = () -> 0;

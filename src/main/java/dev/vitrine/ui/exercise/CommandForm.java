@@ -25,8 +25,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// The command that starts the student's program, its folder, and the brokers' port. Only the
-/// student and the student's own preferences fill it: it never sees the exercise.
+/// The form for the command that starts the student's program, its folder, and the brokers' port.
+/// Its values come only from the student and their preferences, never from the exercise file.
 @SuppressWarnings("NullAway.Init")
 final class CommandForm extends VBox {
     @FXML private TextField command;
@@ -88,10 +88,10 @@ final class CommandForm extends VBox {
                 folder == null ? say("Choose its folder…") : say("in the folder %s", folder));
     }
 
-    /// The command, which is also stored. If there is no folder yet, asks for it.
+    /// Stores the entered command, and returns it. Asks for the folder if none is chosen yet.
     ///
     /// @return empty if the student cancels
-    /// @throws IllegalArgumentException with a sentence if the command is not usable
+    /// @throws IllegalArgumentException with a message for the student if the command is not usable
     Optional<ProgramCommand> entered() {
         List<String> words = new ArrayList<>(CommandWords.split(command.getText()));
         preferences.command(key, command.getText().strip());
@@ -103,7 +103,8 @@ final class CommandForm extends VBox {
             throw new IllegalArgumentException(say("The folder %s does not exist.", in));
         }
         if (OperatingSystem.current() == OperatingSystem.WINDOWS) {
-            // Windows looks for a program in Vitrine's working directory, not in its own.
+            // Windows resolves a relative program path against Vitrine's working directory, not
+            // against that of the new process.
             path(words.getFirst())
                     .map(in::resolve)
                     .filter(Files::isRegularFile)

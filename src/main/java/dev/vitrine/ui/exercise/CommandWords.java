@@ -42,7 +42,7 @@ final class CommandWords {
         int at = start;
         while (at < line.length() && !Character.isWhitespace(line.charAt(at))) {
             char letter = line.charAt(at);
-            // Inside a word it is an apostrophe, as in C:\Users\O'Brien.
+            // Inside a word, a single quote is an apostrophe, as in C:\Users\O'Brien.
             boolean mayQuote = at == start || line.charAt(at - 1) == '=';
             if (letter == '"' || (letter == '\'' && mayQuote)) {
                 int end = line.indexOf(letter, at + 1);

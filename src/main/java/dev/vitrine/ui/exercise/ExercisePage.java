@@ -40,14 +40,14 @@ import java.util.Optional;
 /// student's command and the program's output. All methods are for the JavaFX thread.
 @SuppressWarnings("NullAway.Init")
 public final class ExercisePage extends BorderPane implements AutoCloseable {
-    /// What the page needs of the window.
+    /// The window's callbacks for the page.
     public interface Actions {
         void showLessons();
 
         /// Shows the cluster with all panels.
         void explore();
 
-        /// All tests have a result.
+        /// Called when all tests have a result.
         void onTested(int passed);
 
         /// Blocks until the window's own cluster has ended. Any thread may call.
@@ -59,7 +59,7 @@ public final class ExercisePage extends BorderPane implements AutoCloseable {
     /// @param key its name in the preferences
     public record Source(Lesson lesson, Path file, String key) {}
 
-    /// A moment of a test. The page keeps the recording.
+    /// A moment in the recording of a test. The page still owns the recording.
     public record Moment(String title, Recording recording, long ms) {}
 
     @FXML private ResponsiveRow header;
@@ -84,7 +84,7 @@ public final class ExercisePage extends BorderPane implements AutoCloseable {
     private final ResultList results;
     private final OutputList output = new OutputList();
 
-    /// The newest one; null before the first.
+    /// The newest attempt; null before the first.
     private @Nullable Attempt attempt;
 
     private @Nullable WatchedTest shown;
@@ -172,7 +172,7 @@ public final class ExercisePage extends BorderPane implements AutoCloseable {
         form.focus();
     }
 
-    /// What the picture shows; empty before the first test.
+    /// The moment that the picture shows; empty before the first test.
     public Optional<Moment> moment() {
         return Optional.ofNullable(shown)
                 .filter(each -> each.recording().size() > 0)

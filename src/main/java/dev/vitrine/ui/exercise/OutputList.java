@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/// What the program prints, between the lines about its start and its end.
+/// Lists the output of the student's program, between the lines that report its start and its end.
 final class OutputList extends ListView<ProgramEvent> {
     private static final PseudoClass STARTED = PseudoClass.getPseudoClass("started");
     private static final PseudoClass FAILED = PseudoClass.getPseudoClass("failed");

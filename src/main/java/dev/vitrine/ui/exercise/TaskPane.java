@@ -37,7 +37,7 @@ final class TaskPane extends ScrollPane {
     private final Path file;
 
     /// @param file of the exercise
-    /// @param folder asks the student for one
+    /// @param folder asks the student where to save the starter files
     TaskPane(Exercise exercise, Path file, Supplier<Optional<Path>> folder, Commands commands) {
         this.exercise = exercise;
         this.file = file;
@@ -57,7 +57,7 @@ final class TaskPane extends ScrollPane {
         }
     }
 
-    /// @param commands the usual ones for the files
+    /// @param commands the usual commands that run the starter files
     private record Saved(boolean areNew, List<String> commands) {}
 
     private Saved copy(Path folder) {
@@ -73,7 +73,7 @@ final class TaskPane extends ScrollPane {
         }
     }
 
-    /// The commands are text to read and copy. The student decides what runs.
+    /// Shows the commands as read-only text to copy. Only the student decides which command runs.
     private void showSaved(Saved result) {
         saved.setText(
                 result.areNew

@@ -22,21 +22,21 @@ import java.util.Set;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
-/// What the picture marks of a test that has ended, at any of its moments.
+/// Computes the marks that the picture shows for a finished test, at any moment of its recording.
 ///
 /// @param atKill the offsets of the exercise's group when the program was killed; empty if it was
 ///   not
 record TestMarks(Exercise exercise, TestResult result, List<Lag> atKill) {
-    /// Exercises check in this order. Only the first kind that there is gets marks: it is the one
-    /// that the reason speaks of, and a test may allow the others.
+    /// The kinds of mismatch, in the order in which exercises check them. Only the first kind that
+    /// occurs gets marks: the result's reason describes that kind, and a test may allow the others.
     private static final List<Kind> KINDS =
             List.of(Kind.FOREIGN, Kind.MISSING, Kind.REORDERED, Kind.DOUBLED);
 
-    /// The records that words name.
+    /// The maximum number of record names in a label.
     private static final int NAMES_MAX = 5;
 
     /// @param ms the shown moment
-    /// @param logEnds where the logs end then
+    /// @param logEnds the log end offset of each partition at that moment
     List<Mark> at(long ms, ToLongFunction<TopicPartition> logEnds) {
         List<Mark> marks = new ArrayList<>();
         for (Lag lag : ms < result.momentMs() ? List.<Lag>of() : atKill) {
@@ -57,7 +57,8 @@ record TestMarks(Exercise exercise, TestResult result, List<Lag> atKill) {
         return marks;
     }
 
-    /// A program that has crashed or never connected has not skipped anything.
+    /// Returns the mismatches to mark. There are none for a program that has crashed or never
+    /// connected, because it has not skipped any record.
     private List<Mismatch> wrong() {
         return KINDS.stream()
                 .map(result::findings)
@@ -72,7 +73,8 @@ record TestMarks(Exercise exercise, TestResult result, List<Lag> atKill) {
         Set<String> values =
                 findings.stream().map(each -> each.item().value()).collect(Collectors.toSet());
         if (first.item().partition() == null) {
-            // A line of the input has no offset. A leader may have it until it dies.
+            // A line of the program's input has no offset, so match it by value. A leader's log may
+            // contain it until that leader dies.
             return new TestOverlay.Alike(id, values, say("lost in the end: %s", names));
         }
         List<Long> offsets =

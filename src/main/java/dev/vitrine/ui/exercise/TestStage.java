@@ -25,7 +25,8 @@ final class TestStage extends BorderPane {
     private Subscription following = Subscription.EMPTY;
     private Appearance.@Nullable Style style;
 
-    /// Whether the picture moves the slider, and not the student.
+    /// Whether the code is moving the slider to follow the picture. The slider's listener then
+    /// ignores the change.
     private boolean isFollowing;
 
     TestStage() {

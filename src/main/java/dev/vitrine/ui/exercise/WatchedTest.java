@@ -31,10 +31,10 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/// One test as the window knows it: live while it runs, and then from its recording. All methods
-/// are for the JavaFX thread.
+/// The window's model of one test: live while the test runs, and afterwards from its recording. All
+/// methods are for the JavaFX thread.
 final class WatchedTest implements AutoCloseable {
-    /// The newest lines of the program that are kept.
+    /// The maximum number of output lines. Older lines are dropped.
     private static final int LINES_MAX = 1_000;
 
     private final int number;
@@ -45,7 +45,8 @@ final class WatchedTest implements AutoCloseable {
     private final ObservableList<ProgramEvent> output = FXCollections.observableArrayList();
     private final ReadOnlyLongWrapper shownMs = new ReadOnlyLongWrapper(this, "shownMs");
 
-    /// By the cluster's time. A test has a limited number of steps.
+    /// The narration of each step, by the cluster's time. It stays small, because a test has a
+    /// limited number of steps.
     private final NavigableMap<Long, String> narration = new TreeMap<>();
 
     private String address = "";
@@ -114,7 +115,7 @@ final class WatchedTest implements AutoCloseable {
         return isLive;
     }
 
-    /// That of the first broker while the cluster runs; otherwise empty.
+    /// The first broker's address while the cluster runs; otherwise empty.
     String address() {
         return isLive ? address : "";
     }
@@ -157,7 +158,8 @@ final class WatchedTest implements AutoCloseable {
     void end(TestResult result) {
         freeze();
         if (output.size() == LINES_MAX) {
-            // The window has not got the last lines of so much output.
+            // With this much output, the window has not received the last lines. Take them from the
+            // result.
             output.setAll(result.output());
         }
         marks = new TestMarks(exercise, result, List.of());
@@ -199,7 +201,7 @@ final class WatchedTest implements AutoCloseable {
         return marks != null && shownMs.get() == marks.result().momentMs();
     }
 
-    /// What the test does at the shown moment.
+    /// Returns a sentence about the test's step at the shown moment.
     String caption() {
         Map.Entry<Long, String> step = narration.floorEntry(shownMs.get());
         String words = step == null ? say("The cluster starts.") : step.getValue();

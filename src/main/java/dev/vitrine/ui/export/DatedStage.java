@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/// The stage with a line below it: the time, and what just happened.
+/// Draws the stage with a line below it that shows the time and the latest event. Films use it.
 public final class DatedStage implements DrawingSource {
     public static final String TIME = "film-time";
 
@@ -49,10 +49,11 @@ public final class DatedStage implements DrawingSource {
         stage.choose(level);
     }
 
-    /// From now on the records have their contents.
+    /// Lets the stage read the contents of records from a recording. Returns this object.
     public DatedStage withRecordsOf(Recording recording) {
         RecordedRun run = new RecordedRun(recording);
-        // A stage that can be explored shows the records where it has room.
+        // A press handler makes the stage explorable. Such a stage shows the records wherever they
+        // fit.
         stage.setOnPress(_ -> false);
         stage.setContents(
                 StillRecords.of(() -> {

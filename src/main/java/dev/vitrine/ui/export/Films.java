@@ -50,7 +50,7 @@ public final class Films {
     private Theme theme = Theme.DARK;
     private @Nullable Filming filming;
 
-    /// Whether the page that is being made is still wanted.
+    /// Whether the export of a web page should continue. False cancels it.
     private volatile boolean isSharing;
 
     /// @param model has the selection
@@ -154,9 +154,9 @@ public final class Films {
                 });
     }
 
-    /// Not for the JavaFX thread.
+    /// Builds and writes the web page. Do not call it on the JavaFX thread.
     ///
-    /// @return what to tell the user
+    /// @return the message for the user
     private String writePage(Recording run, RunPart part, Path to) {
         IntPredicate goesOn =
                 made -> {
@@ -204,7 +204,8 @@ public final class Films {
                 : FileErrors.whyNotWritten(failure);
     }
 
-    /// Closes with the window. Waits until the finished pictures are written.
+    /// Call it when the window closes. Stops the export, and waits until the finished pictures are
+    /// written.
     public void close() {
         isSharing = false;
         if (filming != null) {

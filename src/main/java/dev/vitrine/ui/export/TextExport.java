@@ -52,7 +52,7 @@ public record TextExport(FilePrompt files, Notifications notifications) {
     public boolean write(Path to, String text) {
         try {
             WholeFile.write(to, out -> out.write(text.getBytes(StandardCharsets.UTF_8)));
-            // The user wants to find the file.
+            // A report stays visible longer, so that the user can read the path.
             notifications.report(say("Saved: %s", to));
             return true;
         } catch (IOException e) {

@@ -11,7 +11,7 @@ import java.util.Arrays;
 /// letters keep their exact colours, and only the edges of shapes are approximated. There is no
 /// dithering.
 final class FewColors {
-    /// A GIF has 256.
+    /// A GIF palette has 256 entries, and one is reserved for transparency.
     private static final int CHOSEN_MAX = 255;
 
     /// The index of the transparent colour.
@@ -76,7 +76,7 @@ final class FewColors {
         return red * red + green * green + blue * blue;
     }
 
-    /// The index of the chosen colour for one of the picture's.
+    /// Returns the palette index of the chosen colour that is nearest to a colour of the picture.
     byte indexOf(int color) {
         return (byte) nearest[Arrays.binarySearch(colors, color)];
     }

@@ -26,7 +26,7 @@ public enum FilmKind {
         return say(words);
     }
 
-    /// Of its files' names, with the dot.
+    /// The file extension, with the dot.
     public String ending() {
         return ending;
     }

@@ -10,8 +10,8 @@ import java.util.Optional;
 ///
 /// @param fromMs the engine's time of the first picture
 /// @param toMs no picture shows a later time
-/// @param picturesPerSecond of the engine's time; a film shows as many a second
-/// @param width of each, in pixels
+/// @param picturesPerSecond per second of the engine's time; the film plays at the same rate
+/// @param width of each picture, in pixels
 public record FilmPlan(
         long fromMs, long toMs, int picturesPerSecond, FilmKind kind, int width, int height) {
     /// A film with more pictures is rejected.
@@ -35,7 +35,7 @@ public record FilmPlan(
         return (toMs - fromMs) * picturesPerSecond / SECOND_MS + 1;
     }
 
-    /// The engine's time of a picture, from 0.
+    /// Returns the engine's time of a picture. Pictures are numbered from 0.
     public long atMs(int picture) {
         return fromMs + picture * SECOND_MS / picturesPerSecond;
     }

@@ -34,8 +34,9 @@ public final class Filming implements AutoCloseable {
     private volatile CompletableFuture<BufferedImage> next = new CompletableFuture<>();
 
     /// @param renderer draws the run
-    /// @param window runs what is given on the JavaFX thread
-    /// @param progress is called there before each picture, with the number of finished ones
+    /// @param window runs tasks on the JavaFX thread
+    /// @param progress is called on that thread before each picture, with the number of finished
+    ///   pictures
     public Filming(
             Recording run,
             FilmPlan plan,

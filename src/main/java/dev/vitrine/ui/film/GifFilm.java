@@ -19,10 +19,10 @@ import javax.imageio.metadata.IIOMetadataNode;
 import javax.imageio.stream.ImageOutputStream;
 import javax.imageio.stream.MemoryCacheImageOutputStream;
 
-/// An animated GIF that loops.
+/// Writes an animated GIF that loops.
 ///
-/// Of each picture it writes only the pixels that changed, with a palette of their own. Little
-/// changes between two pictures, so hardly any colour is lost, and the rest does not flicker.
+/// Each frame contains only the changed pixels, with its own palette. Few pixels change between two
+/// frames, so hardly any colour is lost, and the other pixels do not flicker.
 public final class GifFilm implements Film {
     private static final String FORMAT = "javax_imageio_gif_image_1.0";
 
@@ -39,7 +39,7 @@ public final class GifFilm implements Film {
     private final ImageOutputStream out;
     private final ImageWriter writer;
 
-    /// The picture before, 0xAARRGGBB; empty before the first.
+    /// The pixels of the previous picture, 0xAARRGGBB; empty before the first.
     private int[] before = {};
 
     /// @param stayMs how long each picture is shown

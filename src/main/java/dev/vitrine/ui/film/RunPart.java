@@ -19,7 +19,7 @@ public record RunPart(long fromMs, long toMs, boolean hasContents) {
         return toMs - fromMs > TimeUnit.MINUTES.toMillis(MINUTES_MAX);
     }
 
-    /// Why a part that is too long is refused.
+    /// Returns the message for the user when a part is too long.
     public static String advice() {
         return say(
                 "This run is too long for one page. Choose a shorter part. A page holds at most %s"
@@ -27,12 +27,13 @@ public record RunPart(long fromMs, long toMs, boolean hasContents) {
                 MINUTES_MAX);
     }
 
-    /// The first frame shows the beginning, and the last one the end.
+    /// Returns the number of frames. The first frame shows the beginning, and the last frame the
+    /// end.
     public int frames() {
         return frameAt(toMs) + 1;
     }
 
-    /// The first frame that shows what happened at a time.
+    /// Returns the index of the first frame at or after a time.
     public int frameAt(long ms) {
         return (int) Math.ceilDiv(Math.max(0, ms - fromMs), FRAME_MS);
     }
@@ -41,7 +42,8 @@ public record RunPart(long fromMs, long toMs, boolean hasContents) {
         return Math.min(toMs, fromMs + (long) frame * FRAME_MS);
     }
 
-    /// What the user reads before the page is written, and its readers at the bottom.
+    /// Returns the notice on whether the page contains keys and values. It appears before the
+    /// export, and at the bottom of the page.
     public String aboutContents() {
         return say(
                 hasContents

@@ -84,7 +84,7 @@ public final class GlossaryPanel extends VBox {
         this.start = start;
         Fxml.load("glossary.fxml", this);
         close.setOnAction(event -> hide());
-        // The picture arrives later than the text.
+        // Scroll again when the height changes, because the picture loads later than the text.
         column.heightProperty().addListener((of, before, now) -> reveal());
         scroll.viewportBoundsProperty()
                 .map(Bounds::getHeight)
@@ -156,11 +156,11 @@ public final class GlossaryPanel extends VBox {
         return wasOpen;
     }
 
-    /// A text in which the terms are links to this glossary.
+    /// Creates a text in which the terms are links to this glossary.
     ///
     /// @param id of the label with the text
-    /// @param linked the terms that stay text, because something beside it links them; gets those
-    ///   of this text
+    /// @param linked the terms that a neighbouring text already links; they stay plain here. This
+    ///   method adds the terms that it links
     public LinkedText text(String words, String style, String id, Set<GlossaryTerm> linked) {
         Lesson lesson = model.lessonProperty().get();
         Marks marks =
@@ -173,7 +173,8 @@ public final class GlossaryPanel extends VBox {
         return text(words, style, id, marks, model.references());
     }
 
-    /// A sentence of free play. Its terms are links, and its phrases have the colours of a model.
+    /// Creates a sentence of free play. Its terms are links, and its phrases take their colours
+    /// from `colours`.
     public LinkedText sentence(
             String words,
             String style,
@@ -253,7 +254,7 @@ public final class GlossaryPanel extends VBox {
         row.setMaxWidth(Double.MAX_VALUE);
         row.setOnAction(event -> {
             expand(next);
-            // The row is a new one now.
+            // Expanding has replaced the row, so focus the new one.
             focus(term);
         });
         return row;
@@ -341,7 +342,8 @@ public final class GlossaryPanel extends VBox {
                                                         Styles.MONO))));
     }
 
-    /// The term in its own meaning, if that has it. It gets the colour of the ring in the picture.
+    /// Returns the occurrences of the term in its own definition. They get the colour of the ring
+    /// in the picture.
     private List<Reference> phrases(GlossaryTerm term, String meaning) {
         return glossary().mentions(meaning).stream()
                 .filter(mention -> mention.term().equals(term))
@@ -372,7 +374,7 @@ public final class GlossaryPanel extends VBox {
         entry.getChildren().add(links);
     }
 
-    /// The terms to list, in order.
+    /// Returns the terms that match the search, in alphabetical order.
     private List<GlossaryTerm> terms() {
         Collator alphabet = Collator.getInstance(model.languageProperty().get().locale());
         return glossary().terms().stream()
@@ -381,8 +383,8 @@ public final class GlossaryPanel extends VBox {
                 .toList();
     }
 
-    /// What the user probably looks for: the term that fits the typed letters best, or without any
-    /// the one that the lesson has explained last.
+    /// Returns the term that the user probably wants: the best match for the search text, or
+    /// without a search the term that the lesson has explained last.
     private GlossaryTerm likeliest(List<GlossaryTerm> listed) {
         if (!search.getText().isBlank()) {
             return glossary().find(search.getText()).getFirst();

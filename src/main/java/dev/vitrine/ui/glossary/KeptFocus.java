@@ -7,18 +7,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 
-/// Replaces the children of a pane, and gives the keyboard's focus to the successor of its owner.
+/// Replaces the children of a pane, and moves the keyboard focus to the new node with the same id
+/// as the old focus owner.
 public final class KeptFocus {
     private KeptFocus() {}
 
-    /// Keeps the focus on a linked term, if its text stays the same.
+    /// Replaces the children. A linked term keeps the focus if its surrounding text is unchanged.
     ///
-    /// @return whether it did
+    /// @return whether the focus was restored
     public static boolean onTerm(Pane pane, List<Node> children) {
         return replace(pane, children, KeptFocus::areInTheSameText);
     }
 
-    /// Keeps the focus on any node with an id.
+    /// Replaces the children. Any node with an id keeps the focus.
     static void onAny(Pane pane, List<Node> children) {
         replace(pane, children, (_, _) -> true);
     }

@@ -38,7 +38,7 @@ public final class LinkedText extends Region {
     private final List<Link> links = new ArrayList<>();
     private final List<MarkedPhrase> phrases = new ArrayList<>();
 
-    /// @param area takes the mouse
+    /// @param area the shape that receives mouse events
     private record Link(Mention mention, Path line, Path area) {}
 
     /// @param id of the label
@@ -74,7 +74,7 @@ public final class LinkedText extends Region {
         return marked;
     }
 
-    /// Colours the phrases that refer to the stage. The mouse on one lights its element.
+    /// Colours the phrases that refer to the stage. Hovering over a phrase highlights its element.
     void mark(List<Reference> references, ReferenceModel model) {
         references.forEach(each -> phrases.add(new MarkedPhrase(each, model)));
         if (phrases.isEmpty()) {
@@ -152,7 +152,7 @@ public final class LinkedText extends Region {
         if (links.isEmpty() && phrases.isEmpty()) {
             return;
         }
-        // The label wraps its text in the same way.
+        // This node wraps like the label, and supplies the positions of the characters.
         Text text = new Text(getText());
         text.setFont(label.getFont());
         text.setLineSpacing(label.getLineSpacing());

@@ -66,7 +66,7 @@ final class MarkedPhrase extends Group {
         int from = reference.before().length();
         int to = from + reference.phrase().length();
         letters.setText(whole.getText());
-        // A style sheet would replace a font that is only set.
+        // Bind the font, because a style sheet would override a font that is only set.
         letters.fontProperty().bind(whole.fontProperty());
         letters.setLineSpacing(whole.getLineSpacing());
         letters.setWrappingWidth(whole.getWrappingWidth());

@@ -15,21 +15,21 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 
-/// What is marked in a text of a lesson: phrases that refer to the stage, and terms of the
-/// glossary. A sentence has only a few marks, so that they stand out. The stage does not know
-/// which.
+/// The marked phrases in a lesson's text: references to the stage, and glossary terms. A sentence
+/// has only a few marks, so that they stand out. The choice of marks does not affect the stage.
 public record Marks(List<Reference> references, List<Mention> terms) {
-    /// In one sentence. A reference and the terms in it are one phrase.
+    /// The maximum number of marked phrases in one sentence. A reference and the terms inside it
+    /// count as one phrase.
     public static final int PHRASES_MAX = 3;
 
     private static final Pattern SENTENCE_END = Pattern.compile("[.?!]\\s");
 
-    /// The most important first.
+    /// The priority of a phrase, highest first.
     private enum Rank {
-        /// It refers to a sign or to some records, which are hard to find without a colour.
+        /// A reference to a sign or to records, which are hard to find without a colour.
         SIGN,
         NEW_TERM,
-        /// It refers to a card or a log, which has its name on it.
+        /// A reference to a card or a log, which already shows its name.
         THING,
         KNOWN_TERM
     }
@@ -38,7 +38,10 @@ public record Marks(List<Reference> references, List<Mention> terms) {
     private record Phrase(
             int from, Rank rank, @Nullable Reference reference, List<Mention> terms) {}
 
-    /// @param references those of the text, like `terms`
+    /// Chooses the phrases with the highest priority in each sentence.
+    ///
+    /// @param references the references in the text
+    /// @param terms the glossary terms in the text
     /// @param introduced the terms that the lesson explains
     public static Marks choose(
             String text,

@@ -22,14 +22,15 @@ record PictureFrame(TermPicture picture, double width, double height, Drawing dr
     private static final double HEIGHT_MAX = 520;
     private static final double HEIGHT_MIN = 200;
 
-    /// A part of this width fits into the panel, and gets no narrower.
+    /// A part of this width fits into the glossary panel, so the search for a narrower stage stops
+    /// there.
     private static final double FITTING = 350;
 
     private static final double STEP = 40;
     private static final double MARGIN = 9;
 
-    /// The smallest stage on which the picture has all the words that it has on a large one. Its
-    /// cards have little empty room, so that they fit into the panel.
+    /// Finds the smallest stage on which the picture has the same labels as on the largest stage.
+    /// Its cards then have little empty space, and fit into the panel.
     static PictureFrame of(TermPicture picture, StageLayout layout, Snapshot snapshot) {
         FontMeasure measure = new FontMeasure();
         PictureFrame best = at(picture, layout, snapshot, WIDTH_MAX, HEIGHT_MAX, measure);
@@ -81,7 +82,7 @@ record PictureFrame(TermPicture picture, double width, double height, Drawing dr
         return ReferencedElements.of(reference, drawing.elements());
     }
 
-    /// The elements that the picture shows around what it points at.
+    /// The elements that the picture shows as context for its references.
     List<DrawnElement> surroundings() {
         return drawing.elements().stream()
                 .filter(element -> picture.elements().contains(element.id()))
@@ -92,12 +93,13 @@ record PictureFrame(TermPicture picture, double width, double height, Drawing dr
         return picture.references().stream().flatMap(each -> named(each).elements().stream());
     }
 
-    /// What must not be cut off.
+    /// The bounds of the referenced elements, which must not be cropped.
     Box subject() {
         return around(pointedAt());
     }
 
-    /// What is shown if the panel is wide enough.
+    /// The bounds of the referenced elements and their context. They are shown whole if the panel
+    /// is wide enough.
     Box part() {
         return around(Stream.concat(surroundings().stream(), pointedAt()));
     }

@@ -15,13 +15,13 @@ import javafx.scene.transform.Scale;
 
 import java.util.function.Consumer;
 
-/// Draws a part of the stage of a recorded cluster, with a ring around what the term means. If the
-/// part is wider than the panel, it is cut beside the ring.
+/// Draws a part of a recorded cluster's stage, with a ring around the element that illustrates a
+/// term. If the part is wider than the panel, it is cropped beside the ring.
 final class PictureView extends Region {
-    /// Texts stay readable.
+    /// The smallest scale at which labels stay readable.
     private static final double SCALE_MIN = 0.85;
 
-    /// For a picture whose subject would be cut otherwise.
+    /// The smallest scale for a picture whose subject would otherwise be cropped.
     private static final double SCALE_MIN_FOR_SUBJECT = 0.7;
 
     private final StageLayout layout = new StageLayout();

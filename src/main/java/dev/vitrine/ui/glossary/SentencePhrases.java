@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/// Finds the phrases of a sentence on the cluster that mean something on the stage, with their
-/// colours there.
+/// Finds the phrases in a sentence about the cluster that name a subject on the stage, together
+/// with their colours on the stage.
 public final class SentencePhrases {
     private final String text;
     private final Map<Reference, Colour> colours = new LinkedHashMap<>();
@@ -26,9 +26,10 @@ public final class SentencePhrases {
         this.text = text;
     }
 
-    /// The cause comes first, and then the names of partitions, groups and clients.
+    /// Returns the phrases with their colours. The cause has priority, followed by the names of
+    /// partitions, groups and clients.
     ///
-    /// @param cause of the trouble that the text says; null for none
+    /// @param cause the cause of the trouble that the text describes; null for none
     public static Map<Reference, Colour> of(
             String text, @Nullable Cause cause, Snapshot now, Function<Subject, Colour> onStage) {
         SentencePhrases phrases = new SentencePhrases(text);

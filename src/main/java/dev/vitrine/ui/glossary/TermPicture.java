@@ -53,14 +53,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// The part of a recorded stage that shows what a term means. It refers to the stage as the text of
-/// a lesson does, so the signs that appear only while a text refers to them appear here, too.
+/// Defines the part of a recorded stage that illustrates a term. It uses references like a lesson's
+/// text, so signs that need a reference appear here too.
 ///
 /// @param run the name of the recording
-/// @param elements the ids of the elements that it shows besides those that it refers to
+/// @param elements the ids of the elements to show besides the referenced ones
 /// @param references the first is the term itself, and gets a ring unless it is a frame
 /// @param labels the terms whose labels the stage shows
-/// @param isLarge whether its cells are wide, for the words at single records
+/// @param isLarge whether the cells are wide, to fit the labels of single records
 record TermPicture(
         String run,
         List<String> elements,

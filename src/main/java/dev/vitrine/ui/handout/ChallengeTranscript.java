@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/// Writes down the cluster of a challenge as the student gets it, and after the test of the file's
-/// solution.
+/// Captures a challenge for its hand-out: the initial settings and picture, and the picture after
+/// the test of the file's solution.
 public final class ChallengeTranscript implements Audience {
     private final LessonTranscript.Stage stage;
     private final Function<ChallengeSettings, Map<String, String>> cluster;
@@ -41,7 +41,7 @@ public final class ChallengeTranscript implements Audience {
         return before;
     }
 
-    /// Null if the test has failed.
+    /// The picture after the test; null if the test has failed.
     @Nullable Figure solved() {
         return solved;
     }

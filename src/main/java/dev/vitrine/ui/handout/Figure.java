@@ -11,13 +11,13 @@ import org.jspecify.annotations.Nullable;
 
 /// A picture of the stage.
 ///
-/// @param description for screen readers, one sentence a line
+/// @param description for screen readers, one sentence per line
 /// @param svg an `svg` element
-/// @param shown the part of it that has content
-/// @param onPhone the same in the narrow layout; null for none
+/// @param shown the bounds of the part that has content
+/// @param onPhone the same picture in the narrow layout; null for none
 public record Figure(
         String caption, String description, String svg, Box shown, @Nullable Figure onPhone) {
-    /// Around the content of a picture.
+    /// The margin around the content of a picture, in pixels.
     private static final double MARGIN = 8;
 
     /// @param drawing in the light theme

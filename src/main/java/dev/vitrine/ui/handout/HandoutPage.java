@@ -151,7 +151,8 @@ public final class HandoutPage {
         }
     }
 
-    /// On paper it follows the answers, because it tells some of them.
+    /// Writes the summary of the lesson. It follows the printed answers, because it reveals some of
+    /// them.
     private void learnt() {
         if (!lesson.learnt().isEmpty()) {
             html.open("section").text("h2", say("What you have learnt")).open("ul");
@@ -160,7 +161,7 @@ public final class HandoutPage {
         }
     }
 
-    /// The paper has only the shown lines.
+    /// Writes the example programs. The printed page has only their excerpts, not the whole files.
     private void code() {
         if (lesson.code().isEmpty()) {
             return;
@@ -201,7 +202,7 @@ public final class HandoutPage {
         }
     }
 
-    /// Only on paper.
+    /// Writes the section with all answers, which appears only in print.
     private void answers() {
         List<PlayedStep> asked =
                 steps.stream().filter(step -> step.question().isQuestion()).toList();

@@ -4,7 +4,7 @@ package dev.vitrine.ui.handout;
 public final class Html {
     private final StringBuilder page = new StringBuilder();
 
-    /// @param attributes names and values in turn
+    /// @param attributes alternating names and values
     public Html open(String element, String... attributes) {
         page.append('<').append(element);
         for (int i = 0; i < attributes.length; i += 2) {
@@ -33,12 +33,12 @@ public final class Html {
         return this;
     }
 
-    /// Text that keeps its lines. The keyboard can scroll it. Nothing if it is empty.
+    /// Writes a `pre` element that the keyboard can scroll; nothing if the text is empty.
     public Html lines(String text) {
         return text("pre", text, "tabindex", "0");
     }
 
-    /// Closes an element within a line, where a line break would be a space.
+    /// Closes an element without adding a line break, which would render as a space.
     public Html closeInline(String element) {
         page.append("</").append(element).append('>');
         return this;

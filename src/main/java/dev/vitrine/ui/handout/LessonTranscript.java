@@ -23,8 +23,8 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
-/// Writes down what a student of a lesson reads and sees, while the lesson is played without a
-/// window. Nobody answers the questions.
+/// Collects the texts and pictures of a lesson's steps, while the lesson is played without a
+/// window. The questions stay unanswered.
 public final class LessonTranscript implements Audience {
     private final Stage stage;
     private final String key;
@@ -123,7 +123,7 @@ public final class LessonTranscript implements Audience {
         if (isFirst) {
             before = stage.draw(say("The cluster before the first question"));
         } else if (introducesTerms) {
-            // The text points at the new thing: "this line is the high watermark".
+            // The text refers to the new term's sign: "this line is the high watermark".
             before = stage.draw(asked.text());
         }
         return OptionalLong.empty();

@@ -4,18 +4,18 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/// What the student of a lesson reads in one step, with the values of one run.
+/// The texts and pictures of one step, with the values of one run.
 ///
 /// @param chapter from 1
 /// @param narration may be empty, like all texts
 /// @param before the stage when the question is asked; null for no picture
-/// @param turn what the student does
+/// @param turn the instruction for the student's turn
 /// @param commands the lines of the step's commands and their output
 /// @param after the stage at the end of the step; null for no picture
-/// @param variation what the student can try
-/// @param onPaper what replaces the step in a hand-out without answers
+/// @param variation a suggestion that the student can try
+/// @param onPaper the text that replaces the step in a hand-out without answers
 /// @param notes for the speaker
-/// @param keepsOutput whether its question may be about the output of the step before
+/// @param keepsOutput whether its question may be about the output of the previous step
 record PlayedStep(
         int chapter,
         String narration,

@@ -8,7 +8,7 @@ import dev.vitrine.lesson.Puzzle;
 import java.util.Map;
 import java.util.Objects;
 
-/// What the hand-out and the web page of a puzzle both say.
+/// Writes the sections that the hand-out and the web page of a puzzle share.
 public record PuzzleText(Lesson lesson, Html html) {
     private Puzzle puzzle() {
         return Objects.requireNonNull(lesson.puzzle());

@@ -10,9 +10,9 @@ import java.util.stream.Stream;
 
 /// Writes a lesson without its answers. The questions have the same numbers as in a [HandoutPage].
 ///
-/// Up to the first question it has all steps. After that, explanations and pictures would tell an
-/// answer, and so might the summary, the titles of chapters and the glossary: it has none of them.
-/// Only the author knows whether a later sentence tells one, see [#hasSentences].
+/// Up to the first question, the page has all steps. After that it omits explanations and pictures,
+/// which would reveal answers. For the same reason it has no summary, chapter titles or glossary.
+/// Only the author knows whether a later sentence reveals an answer; see [#hasSentences].
 public final class QuestionPage {
     private final Lesson lesson;
     private final List<PlayedStep> steps;

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 
-/// What all hand-outs share: one HTML file without scripts, its header and its pictures. The file
-/// contains only the pictures that it shows.
+/// The common frame of all hand-outs: one HTML file without scripts, with its header and pictures.
+/// The file contains only the pictures that it shows.
 public final class Sheet {
     private static final String STYLE = "handout.css";
 
@@ -66,7 +66,7 @@ public final class Sheet {
         html.close("header").open("main");
     }
 
-    /// Lines to write on. Only the paper has them.
+    /// Adds blank lines for handwriting. They appear only in print.
     void lines(int count) {
         for (int line = 0; line < count; line++) {
             html.open("div", "class", "line").close("div");
@@ -81,7 +81,8 @@ public final class Sheet {
         }
     }
 
-    /// A phone gets the narrow picture. Without one, it can move the wide picture sideways.
+    /// Adds a picture, unless it is null. A phone shows its narrow version, or else scrolls the
+    /// wide version sideways.
     void picture(@Nullable Figure figure) {
         if (figure == null) {
             return;
@@ -125,7 +126,8 @@ public final class Sheet {
                 .collect(Collectors.joining(" "));
     }
 
-    /// The whole file. It defines each picture once, because answers are in the page twice.
+    /// Finishes the page, and returns the whole file. Defines each picture once and references it,
+    /// because each answer appears twice in the page.
     public String end() {
         html.close("main").open("svg", "class", "shapes", "aria-hidden", "true").open("defs");
         for (Figure figure : figures) {

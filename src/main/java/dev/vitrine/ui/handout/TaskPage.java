@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /// screen the hints and the solution are folded away, and on paper they are on the last page. A
 /// page without answers has neither, because the last hint is most of the solution.
 public final class TaskPage {
-    /// For the student's reasons.
+    /// The number of blank lines for the student's reasons.
     private static final int LINES = 3;
 
     private final Lesson lesson;
@@ -43,7 +43,7 @@ public final class TaskPage {
         return ofChallenge(transcript.values(), transcript.before(), transcript.solved());
     }
 
-    /// @param values those at the start, by [ChangeableSetting#key]
+    /// @param values the settings at the start, by [ChangeableSetting#key]
     String ofChallenge(
             Map<String, String> values, @Nullable Figure before, @Nullable Figure solved) {
         Challenge challenge = Objects.requireNonNull(lesson.challenge());
@@ -150,7 +150,7 @@ public final class TaskPage {
         return end(List.of(), List.of(asked.question().right()), why, asked.after());
     }
 
-    /// @param commands those that write the starter files and test the student's program
+    /// @param commands the commands that write the starter files and test the student's program
     public String ofExercise(List<String> commands) {
         Exercise exercise = Objects.requireNonNull(lesson.exercise());
         sheet.begin(false, lesson.summary());
@@ -186,7 +186,10 @@ public final class TaskPage {
                 solution.isEmpty() ? null : () -> solution(solution, why, solved));
     }
 
-    /// @param solution writes it, once for the screen and once for paper
+    /// Adds the hints and the solution if the page has answers, and returns the whole file.
+    ///
+    /// @param solution writes the solution; runs once for the screen and once for print. Null for
+    ///   none
     private String end(List<String> hints, String title, @Nullable Runnable solution) {
         if (!hasAnswers || (hints.isEmpty() && solution == null)) {
             return sheet.end();

@@ -30,7 +30,7 @@ import java.time.ZoneId;
 /// off ── F5, or the button ──► on: full screen, speaker's window, keys of a clicker ── Esc ──► off
 /// ```
 public final class Lecture implements LectureKeys.Actions, AutoCloseable {
-    /// What the speaker does in the main window.
+    /// The main window's operations that a lecture uses.
     public interface Room {
         /// Presses the main button; after the end of a lesson, starts the next one.
         void goOn();
@@ -48,7 +48,7 @@ public final class Lecture implements LectureKeys.Actions, AutoCloseable {
         /// Whether the cluster stands still for a question.
         BooleanProperty frozenProperty();
 
-        /// Whether the title of the lesson covers it.
+        /// Whether the lesson's title page covers the view.
         BooleanProperty titleShownProperty();
 
         /// Shows only the lesson, in large letters.
@@ -56,15 +56,15 @@ public final class Lecture implements LectureKeys.Actions, AutoCloseable {
         /// @param keys all keys of the lecture, for screen readers
         void begin(String keys);
 
-        /// Shows the window as before.
+        /// Restores the window's normal appearance.
         void end();
 
-        /// What the class sees.
+        /// The node that the class sees.
         Node lesson();
 
         void toggleKeys();
 
-        /// @return whether something covered the lesson and is now closed
+        /// @return whether a sheet covered the lesson and is now closed
         boolean closeSheet();
 
         void tell(String sentence);
@@ -86,7 +86,8 @@ public final class Lecture implements LectureKeys.Actions, AutoCloseable {
         this.scene = scene;
         this.room = room;
         this.clock = Clock.system(ZoneId.systemDefault());
-        // Auto stops the time for its announcements, and has a status of its own.
+        // Hide the frozen label while Auto plays. Auto freezes time for its announcements, and
+        // shows its own status.
         cover =
                 new LectureCover(
                         room.frozenProperty()
@@ -108,12 +109,12 @@ public final class Lecture implements LectureKeys.Actions, AutoCloseable {
         screens.setAll(Screen.getScreens().stream().map(Screen::getBounds).toList());
     }
 
-    /// The places of all screens.
+    /// The bounds of all screens.
     public ObservableList<Rectangle2D> screens() {
         return screens;
     }
 
-    /// Lies over everything in the main window.
+    /// The overlay, which lies above all other nodes of the main window.
     public Node cover() {
         return cover;
     }
@@ -170,7 +171,8 @@ public final class Lecture implements LectureKeys.Actions, AutoCloseable {
 
     // ---- the speaker's keys --------------------------------------------------------------------
 
-    /// A dark screen or a title goes away first, so that the class misses nothing.
+    /// Removes the dark screen or else the title page, and returns whether either was shown. The
+    /// key then does nothing else, so that the class misses no step.
     private boolean uncovers() {
         if (cover.darkProperty().get()) {
             cover.setDark(false);

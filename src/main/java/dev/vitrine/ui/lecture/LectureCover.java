@@ -14,12 +14,12 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.util.Duration;
 
-/// Lies over the lesson: a dark screen, the way out, and a sign while the cluster stands still for
-/// a question.
+/// The overlay of a lecture: a dark screen, the exit button, and a label while the cluster stands
+/// still for a question.
 final class LectureCover extends StackPane {
     private static final double MARGIN = 14;
 
-    /// How long the way out stays after the mouse has moved.
+    /// How long the exit button stays visible after the mouse has moved.
     private static final Duration EXIT_SHOWN = Duration.seconds(5);
 
     private final Region darkness = new Region();
@@ -54,7 +54,7 @@ final class LectureCover extends StackPane {
         getChildren().setAll(sign, exit, darkness);
     }
 
-    /// Shows the way out for some seconds, or hides it.
+    /// Shows the exit button for some seconds, or hides it.
     void offerExit(boolean isOffered) {
         exit.setVisible(isOffered);
         if (isOffered) {

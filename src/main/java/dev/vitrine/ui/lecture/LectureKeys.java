@@ -14,10 +14,11 @@ import javafx.scene.input.KeyEvent;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// The keys of a lecture. They are those of a clicker, and the same in both windows.
+/// The key bindings of a lecture. They match a presentation clicker, and are the same in both
+/// windows.
 public final class LectureKeys {
     interface Actions {
-        /// Whether the keys have these meanings now.
+        /// Whether a lecture is running, so that these key bindings apply.
         boolean isOn();
 
         void goOn();
@@ -49,14 +50,15 @@ public final class LectureKeys {
 
         void toggleKeys();
 
-        /// Closes what covers the lesson, or else ends the lecture.
+        /// Closes the sheet that covers the lesson, or ends the typing of votes, or else ends the
+        /// lecture.
         void leave();
     }
 
     /// @param keys two spaces separate alternatives
     public record Row(String keys, String does) {}
 
-    /// All keys, for people.
+    /// The list of keys that the user sees as help.
     public static final List<Row> ROWS =
             List.of(
                     new Row(english("F5  Esc"), english("begin from here, or leave")),
@@ -95,7 +97,8 @@ public final class LectureKeys {
         return !actions.isOn() || !Modifiers.isPlain(event);
     }
 
-    /// Whether somebody types a word. Numbers are typed with [Actions#vote].
+    /// Whether a text field has the focus. The number field does not count, because [Actions#vote]
+    /// types its digits.
     private boolean isTyping() {
         return scene.getFocusOwner() instanceof TextInputControl input
                 && !"number".equals(input.getId());
@@ -134,13 +137,14 @@ public final class LectureKeys {
         };
     }
 
-    /// "5", and "Numpad 5".
+    /// Parses the digit from the key's name, such as "5" or "Numpad 5".
     private static int digit(KeyEvent event) {
         String name = event.getCode().getName();
         return Character.digit(name.charAt(name.length() - 1), 10);
     }
 
-    /// The full stop is on another key on each keyboard. The other characters are already handled.
+    /// Handles the full stop by its character, because its key differs between keyboards. Consumes
+    /// the other characters, whose key presses are already handled.
     private void typed(KeyEvent event) {
         if (!isForOthers(event) && !isTyping()) {
             if (KeyboardLayouts.character(event).equals(".")) {

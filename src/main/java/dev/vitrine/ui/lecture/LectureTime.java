@@ -14,9 +14,10 @@ import java.time.format.DateTimeFormatter;
 record LectureTime(Clock clock, Instant began, String lesson) {
     private static final DateTimeFormatter TIME_OF_DAY = DateTimeFormatter.ofPattern("HH:mm");
 
-    /// Whoever left a lesson in its middle and returns goes on with the same time.
+    /// Keeps the previous timer if the speaker returns to the middle of the same lesson. Otherwise
+    /// starts a new timer.
     ///
-    /// @param last of the lecture before; null for none
+    /// @param last the timer of the previous lecture; null for none
     static LectureTime of(LessonModel model, Clock clock, @Nullable LectureTime last) {
         String lesson = model.titleProperty().get();
         boolean isAtStart = model.chapterProperty().get() <= 1 && model.stepProperty().get() <= 1;

@@ -25,20 +25,20 @@ final class LectureWindows {
     private final Supplier<Scene> speakerScene;
     private final ListChangeListener<Rectangle2D> onScreens = change -> arrange();
 
-    /// The window's place before the lecture.
+    /// The window's bounds before the lecture.
     private final Rectangle2D before;
 
     private final boolean wasMaximized;
     private final WindowMover mover;
     private boolean hasMoved;
 
-    /// The screen for the class, also while its cable is pulled.
+    /// The screen chosen for the class. It is remembered while that screen is disconnected.
     private Rectangle2D wanted;
 
     private final Subscription hiding;
     private @Nullable Stage speaker;
 
-    /// @param speakerScene creates what the speaker sees
+    /// @param speakerScene creates the scene of the speaker's window
     LectureWindows(
             Stage audience, ObservableList<Rectangle2D> screens, Supplier<Scene> speakerScene) {
         this.audience = audience;
@@ -69,7 +69,8 @@ final class LectureWindows {
             // While the screens change there may be none for a moment.
             return;
         }
-        // The class must not see the notes. And an open window does not always move as requested.
+        // Close the speaker's window first: the class must not see the notes, and an open window
+        // does not always move as requested.
         closeSpeaker();
         List<Rectangle2D> all = List.copyOf(screens);
         Rectangle2D target = ScreenPlan.of(all, wanted).audience();
@@ -78,7 +79,8 @@ final class LectureWindows {
         mover.move(target, isThere, () -> fillScreens(all));
     }
 
-    /// The lesson fills the screen on which it is, and the speaker gets another one.
+    /// Shows the lesson in full screen where its window is now, and opens the speaker's window on
+    /// another screen, if there is one.
     private void fillScreens(List<Rectangle2D> all) {
         ScreenPlan plan = ScreenPlan.of(all, ScreenPlan.under(placeOf(audience), all));
         audience.setFullScreen(true);

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/// What comes after the current step of a lesson.
+/// A preview of the step that follows the current step of a lesson.
 ///
 /// @param narration empty after the last step
 /// @param question empty if the step asks nothing
@@ -39,7 +39,8 @@ record NextStep(String narration, String question) {
                 asked == null ? "" : withoutValues(step, asked.text()));
     }
 
-    /// The values of a text are known only when its step begins.
+    /// Replaces the placeholders in a text with an ellipsis. Their values are known only when the
+    /// step begins.
     private static String withoutValues(Step step, String text) {
         String known = text;
         for (String value : step.guidance().values().keySet()) {

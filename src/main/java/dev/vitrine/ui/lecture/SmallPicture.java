@@ -11,7 +11,7 @@ import javafx.scene.transform.Transform;
 
 import org.jspecify.annotations.Nullable;
 
-/// A small picture of something that another window shows.
+/// A thumbnail of a node in another window.
 final class SmallPicture extends Region {
     private final Node source;
     private final ImageView view = new ImageView();

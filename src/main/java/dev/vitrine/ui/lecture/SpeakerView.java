@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/// What only the speaker sees:
+/// The content of the speaker's window:
 ///
 /// ```text
 /// what the class sees    what comes next
@@ -34,14 +34,14 @@ import java.util.Map;
 /// notes                  keys
 /// ```
 ///
-/// All sizes are relative to the window's, so that it can be read on any screen.
+/// All sizes are relative to the window's size, so that the view is readable on any screen.
 @SuppressWarnings("NullAway.Init")
 final class SpeakerView extends GridPane {
     private static final String SHEET = "speaker.css";
     private static final double WIDTH = 1_280;
     private static final double HEIGHT = 800;
 
-    /// Size of the letters in a window of this size, in pixels.
+    /// The font size in pixels, for a window of the default size.
     private static final double TYPE = 16;
 
     private static final Duration TICK = Duration.millis(500);
@@ -60,7 +60,7 @@ final class SpeakerView extends GridPane {
     private final SmallPicture picture;
     private final Timeline ticks = new Timeline(new KeyFrame(TICK, event -> tick()));
 
-    /// @param lesson what the class sees
+    /// @param lesson the node that the class sees
     SpeakerView(
             LessonModel model,
             Node lesson,
@@ -91,7 +91,7 @@ final class SpeakerView extends GridPane {
         heightProperty().subscribe(height -> scale());
     }
 
-    /// A scene that lives while its window is open.
+    /// Creates the scene. The clocks and the thumbnail update only while its window is open.
     Scene scene() {
         Scene scene = new Scene(this, WIDTH, HEIGHT);
         MenuClicks.install(scene);

@@ -40,10 +40,10 @@ final class WindowMover {
         window.setHeight(place.getHeight());
     }
 
-    /// Starts a move, instead of any earlier one.
+    /// Starts a move, and cancels any earlier move.
     ///
-    /// @param isThere whether a place of the window is good enough
-    /// @param then runs when the window is there, or cannot get there
+    /// @param isThere whether the window's bounds are close enough to the target
+    /// @param then runs when the window has arrived, or after the last attempt
     void move(Rectangle2D to, Predicate<Rectangle2D> isThere, Runnable then) {
         stop();
         request(to, isThere, then, REQUESTS_MAX);

@@ -33,9 +33,9 @@ final class AnswerGrid extends GridPane {
 
     private final ShownQuestion asked;
 
-    /// @param isNarrow whether there is room for only one column
+    /// @param isNarrow whether there is space for only one column
     /// @param selected the value of the selected choice; null for none
-    /// @param select receives the value of the pressed one
+    /// @param select receives the value of the pressed choice
     AnswerGrid(
             ShownQuestion asked, boolean isNarrow, @Nullable Long selected, LongConsumer select) {
         this.asked = asked;
@@ -45,7 +45,7 @@ final class AnswerGrid extends GridPane {
         setVgap(GAP);
         int longest = choices.stream().mapToInt(each -> each.text().length()).max().orElse(0);
         int fitting = longest <= SHORT_CHARS ? Math.min(choices.size(), SIDE_BY_SIDE) : 2;
-        // In the large letters of a vote, a few long answers are lowest with one line each.
+        // In the large font of a vote, a few long answers need the least height in a single column.
         boolean isList =
                 asked.votes() != null
                         && asked.waits()

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Lets a student save the answers for the teacher, and says which answers these are. Where several
-/// students share a computer, it deletes those of the one before.
+/// The form in which a student saves the answers for the teacher. It says which answers the file
+/// contains. On a shared computer, it can delete the previous student's answers.
 public final class AnswerSaving extends VBox {
     private static final double GAP = 8;
 
@@ -81,7 +81,7 @@ public final class AnswerSaving extends VBox {
                 button("other-student", english("Next student…"), this::offerToDelete));
     }
 
-    /// What the file will have.
+    /// Returns a sentence that describes the contents of the file.
     private String contents() {
         if (model == null) {
             AnswerSheet sheet = actions.sheet();
@@ -99,7 +99,7 @@ public final class AnswerSaving extends VBox {
                 all.stream()
                         .filter(each -> lesson != null && each.lesson().equals(lesson.id()))
                         .toList();
-        // The page has one score, that of this attempt.
+        // The page shows only this attempt's score, so mention it if the file has other answers.
         Ending ending = model.endingProperty().get();
         boolean isThisAttempt =
                 ending != null && ending.asked() == here.size() && ending.right() == right(here);
@@ -161,7 +161,7 @@ public final class AnswerSaving extends VBox {
         row.setAlignment(Pos.CENTER_LEFT);
         getChildren().setAll(says, row);
         if (hadFocus) {
-            // Otherwise some other button would get it, and Space would press that.
+            // Otherwise another button would get the focus, and Space would press it.
             getParent().requestFocus();
         }
     }

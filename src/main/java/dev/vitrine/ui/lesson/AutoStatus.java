@@ -13,8 +13,9 @@ import javafx.scene.control.Button;
 import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Label;
 
-/// Says when *Auto* goes on, or that it is paused. A click switches it. While *Auto* plays, it
-/// stands in the place of the hidden main button; during a pause, it stands above the strip.
+/// A button that shows when *Auto* continues, or that it is paused. A click pauses or resumes.
+/// While *Auto* plays, the button replaces the hidden main button; during a pause, it sits above
+/// the strip.
 final class AutoStatus extends Button {
     private static final PseudoClass PAUSED = PseudoClass.getPseudoClass("paused");
     private static final double MARGIN = 14;

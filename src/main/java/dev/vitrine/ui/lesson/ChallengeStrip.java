@@ -172,7 +172,8 @@ final class ChallengeStrip extends Strip {
 
     @Override
     void act() {
-        // The chosen setting will be disabled and would pass the focus to some other button.
+        // Take the focus now. The focused setting will be disabled, and would pass the focus to
+        // another button.
         requestFocus();
         switch (challenge.stateProperty().get()) {
             case STARTING, TESTING -> {}

@@ -16,7 +16,7 @@ import javafx.scene.layout.VBox;
 
 import java.util.List;
 
-/// What the lesson checks in this step, for teachers.
+/// Lists the facts that the lesson checks in this step, for teachers.
 final class ChecksBox extends VBox {
     private static final double WIDTH = 260;
 

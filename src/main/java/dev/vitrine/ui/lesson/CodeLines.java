@@ -21,19 +21,21 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// The shown lines of a program. A line with a dot lights its thing on the stage.
+/// Shows an excerpt of a program. Pointing at a line with a dot highlights the line's subject on
+/// the stage.
 final class CodeLines extends ScrollPane {
     private static final PseudoClass LIT = PseudoClass.getPseudoClass("lit");
     private static final double LETTERS_MAX = 15;
     private static final double LETTERS_MIN = 12;
 
-    /// The width of a letter and the height of a line, for letters of one pixel.
+    /// The width of a character and the height of a line, as multiples of the font size.
     private static final double LETTER_WIDTH = 0.6;
 
     private static final double LINE_HEIGHT = 4.0 / 3;
     private static final double DOT_RADIUS = 3.5;
 
-    /// The room for the frame, the padding and the dot, as `lesson.css` has them.
+    /// The space for the border, the padding and the dot, in pixels. The values must match
+    /// `lesson.css`.
     private static final double BESIDE_LINES = 44;
 
     private static final double ABOVE_AND_BELOW = 14;
@@ -55,13 +57,14 @@ final class CodeLines extends ScrollPane {
         setAccessibleRole(AccessibleRole.TEXT);
         rows.setMinWidth(USE_PREF_SIZE);
         setPrefWidth(BESIDE_LINES + CodeExample.LINE_CHARS_MAX * LETTER_WIDTH * LETTERS_MAX);
-        // The same for all programs, so that the stage stays when the language changes.
+        // Use one height for all programs, so that the stage keeps its size when the language
+        // changes.
         setPrefHeight(ABOVE_AND_BELOW + CodeExample.SHOWN_LINES_MAX * LINE_HEIGHT * LETTERS_MAX);
         references.litProperty().subscribe(this::mark);
         references.coloursProperty().subscribe(this::mark);
     }
 
-    /// Chooses the largest letters with which the longest allowed line fits a width.
+    /// Chooses the largest font at which the longest allowed line fits the width.
     void fit(double width) {
         double fitting = (width - BESIDE_LINES) / (CodeExample.LINE_CHARS_MAX * LETTER_WIDTH);
         rows.setStyle(

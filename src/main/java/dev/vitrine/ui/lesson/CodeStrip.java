@@ -33,7 +33,7 @@ final class CodeStrip extends Strip {
     private static final double GAP = 10;
     private static final double COLUMN_GAP = 24;
 
-    /// The most of a wide window that the lines take.
+    /// The maximum fraction of a wide window's width that the code takes.
     private static final double LINES_SHARE = 0.56;
 
     private static final double NARROW_PADDING = 26;

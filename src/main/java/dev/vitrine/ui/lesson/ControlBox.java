@@ -25,7 +25,7 @@ final class ControlBox extends HBox {
 
     private final Button button = PanelParts.button("");
 
-    /// With what the student has typed and chosen.
+    /// The control, with the values that the student has typed and chosen.
     private Control control;
 
     /// @param number from 1; the key with this digit presses it
@@ -84,14 +84,16 @@ final class ControlBox extends HBox {
                     slider.setAccessibleText(control.button() + ": " + control.slid());
                 });
         if (control.adjustable().getFirst() instanceof Action.Configure) {
-            // A student expects the setting to be where its slider is.
+            // Apply the setting when the slider is released, because a student expects it to match
+            // the slider.
             Runnable set =
                     () -> {
                         if (!slider.isValueChanging()) {
                             press();
                         }
                     };
-            // A listener without the values would run before the one above.
+            // Use a change listener. An invalidation listener would run before the listener above
+            // has updated the control.
             slider.valueProperty().subscribe((before, now) -> set.run());
             slider.valueChangingProperty().subscribe((before, now) -> set.run());
         }
@@ -102,7 +104,7 @@ final class ControlBox extends HBox {
         button.fire();
     }
 
-    /// @param isNext whether the text wants the student to press this one now
+    /// @param isNext whether the text asks the student to press this button next
     void setNext(boolean isNext) {
         button.getStyleClass().remove(LessonStyles.ANSWER_SELECTED);
         if (isNext) {

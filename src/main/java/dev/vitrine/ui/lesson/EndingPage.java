@@ -48,7 +48,8 @@ final class EndingPage extends VBox {
     private static final double LEFT_PERCENT = 57;
     private static final double TEXT_HEIGHT_MIN = 60;
 
-    /// A key that comes this soon after the page was meant for the step before.
+    /// Space is ignored for this long after the page appears, because the press was meant for the
+    /// previous step.
     private static final Duration TOO_SOON = Duration.ofMillis(500);
 
     private final LessonModel model;
@@ -65,8 +66,8 @@ final class EndingPage extends VBox {
     final Button next = PanelParts.button("");
 
     /// @param glossary opens at the new terms
-    /// @param isInSidebar whether it is in the [LessonSidebar], which scrolls it and has the
-    ///   buttons
+    /// @param isInSidebar whether the page is in the [LessonSidebar], which then provides the
+    ///   scrolling and the buttons
     EndingPage(
             LessonModel model,
             GlossaryPanel glossary,
@@ -114,7 +115,7 @@ final class EndingPage extends VBox {
         arrange();
     }
 
-    /// Space was pressed.
+    /// Handles Space: starts the next lesson, unless the page has only just appeared.
     void press() {
         if (next.isVisible() && System.nanoTime() - shownAtNanos > TOO_SOON.toNanos()) {
             next.fire();
@@ -166,8 +167,8 @@ final class EndingPage extends VBox {
                                                     columns,
                                                     AnswerSaving.afterLesson(model, actions))
                                             : List.of(columns));
-                    // The hidden columns keep the height, so the picture stays. Stacked, they would
-                    // be far too high.
+                    // The hidden columns keep their height, so that the picture does not move.
+                    // Stacked columns do not, because they would be far too high.
                     columns.setVisible(!isOpen);
                     columns.setManaged(!isOpen || !isStacked);
                 });
@@ -210,7 +211,7 @@ final class EndingPage extends VBox {
                             new MissedQuestions(
                                     ending.missed(), model.lectureProperty().get(), actions));
         }
-        // In the lesson view, the last thing to try has had a page of its own.
+        // In the lesson view, omit the variation that already had a page of its own.
         List<String> variations =
                 ending.variations().stream()
                         .filter(each ->
@@ -270,7 +271,7 @@ final class EndingPage extends VBox {
         return both;
     }
 
-    /// It scrolls only in a window that is too small for it.
+    /// Wraps the text in a scroll pane, which scrolls only if the window is too small.
     private ScrollPane scrolled() {
         ScrollPane scroll =
                 new ScrollPane(text) {

@@ -10,7 +10,7 @@ import javafx.scene.layout.VBox;
 
 import java.util.List;
 
-/// What the student has learnt in a lesson or a challenge.
+/// Lists the sentences that sum up a lesson or a challenge, each with a tick.
 final class LearntList extends VBox {
     private static final double GAP = 5;
     private static final double TICK_GAP = 10;

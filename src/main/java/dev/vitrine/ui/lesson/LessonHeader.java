@@ -30,7 +30,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// The line above the stage: the way to the lessons, the progress, and the way to explore.
+/// The bar above the stage: the button to the lesson list, the progress, and the button to explore
+/// freely.
 final class LessonHeader extends HBox {
 
     private final LessonModel model;
@@ -115,7 +116,7 @@ final class LessonHeader extends HBox {
         arrange();
     }
 
-    /// A narrow header leaves out the steps.
+    /// A narrow header hides the progress bars of the steps.
     void setNarrow(boolean isNarrow) {
         this.isNarrow = isNarrow;
         arrange();
@@ -193,7 +194,8 @@ final class LessonHeader extends HBox {
         Welcome welcome = model.welcomeProperty().get();
         lessons.setText(
                 welcome == null ? "‹ " + say("Lessons") : say("All %d lessons", welcome.lessons()));
-        // The list is read while the window opens.
+        // Hide the button until the number of lessons is known. The list is read while the window
+        // opens.
         lessons.setVisible(welcome == null || welcome.lessons() > 0);
         title.setText(model.titleProperty().get());
         title.setTooltip(new Tooltip(title.getText()));
@@ -209,7 +211,7 @@ final class LessonHeader extends HBox {
         words.setText(say("Words"));
 
         show(progress, !isNarrow);
-        // The bars have all free room, so that their area does not depend on their number.
+        // The bars take all free space, so that their area does not depend on their number.
         HBox.setHgrow(gap, isNarrow ? Priority.ALWAYS : Priority.NEVER);
         show(language, welcome != null);
         explore.setText(say("Explore freely"));

@@ -127,7 +127,7 @@ public final class LessonSidebar extends VBox {
         ending.setVisible(phase == Phase.FINISHED);
         checks.setVisible(!model.checks().isEmpty());
         leave.setText(phase == Phase.RUNNING ? say("Leave") : say("Return to free play"));
-        // Parts that are not in the scene are not styled or laid out, which is slow.
+        // Add the parts only while they are shown, because styling and laying them out is slow.
         List<Node> parts =
                 phase != Phase.IDLE && isShown.get()
                         ? List.of(heading, scroll, ending.next, foot)

@@ -41,19 +41,20 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 
-/// The strip below the stage: what the student reads, the question with all answers, and one
-/// button. Its bottom line begins with the [ReviewControls].
+/// The strip below the stage: the step's text, the question with all answers, and the main button.
+/// Its bottom line begins with the [ReviewControls].
 final class LessonStrip extends Strip {
     private static final double LINE_GAP = 12;
 
     /// The gap above the bottom line.
     private static final double BOTTOM_GAP = 8;
 
-    /// With the output of a command, the strip grows to this share of the window before its letters
-    /// get smaller.
+    /// With the output of a command, the strip grows to this fraction of the window's height before
+    /// its font shrinks.
     private static final double OUTPUT_SHARE = 0.42;
 
-    /// What begins like a number. A space is the key of the main button.
+    /// Matches the input that the number field accepts: text that begins like a number. It excludes
+    /// spaces, because Space presses the main button.
     private static final String TYPABLE = "([-+−.,\\d]\\S{0,15})?";
 
     private static final NumberInput ANSWERS = NumberInput.ofCount(Long.MIN_VALUE, Long.MAX_VALUE);
@@ -63,7 +64,8 @@ final class LessonStrip extends Strip {
     private final boolean isNarrow;
     private final VBox text = new VBox(LINE_GAP);
 
-    /// The answers or a hint. They share the bottom line with *Back*, so the stage keeps its room.
+    /// Holds the answers or a hint. It shares the bottom line with *Back*, so that the stage keeps
+    /// its height.
     private final VBox last = new VBox();
 
     private final TextField number = new TextField();
@@ -73,12 +75,12 @@ final class LessonStrip extends Strip {
 
     private final BooleanProperty stacked = new SimpleBooleanProperty(this, "stacked");
 
-    /// What it shows; it is only rebuilt when this changes.
+    /// The model values that the strip shows. The strip is rebuilt only when they change.
     private @Nullable List<@Nullable Object> shown;
 
     /// @param glossary opens at the terms of the texts
-    /// @param isNarrow whether it is in the [LessonSidebar]. There the answers are in one column,
-    ///   and a choice is given at once.
+    /// @param isNarrow whether the strip is in the [LessonSidebar]. There the answers are in one
+    ///   column, and choosing an answer submits it at once.
     LessonStrip(
             LessonModel model,
             GlossaryPanel glossary,
@@ -99,7 +101,7 @@ final class LessonStrip extends Strip {
                         model.selectedProperty().set(typed());
                     }
                 });
-        // The strip of the other layout has a field, too.
+        // Keep the field in sync, because the strip of the other layout has its own number field.
         model.selectedProperty()
                 .subscribe(now -> {
                     if (asksForNumber() && !Objects.equals(now, typed())) {
@@ -177,7 +179,7 @@ final class LessonStrip extends Strip {
         return ANSWERS.parse(number.getText()).map(BigDecimal::longValueExact).orElse(null);
     }
 
-    /// Whether the field has more than a sign, but no whole number.
+    /// Whether the number field has text that is neither a whole number nor just a plus or minus.
     private boolean hasInvalidNumber() {
         return asksForNumber() && !number.getText().matches("[-+−]?") && typed() == null;
     }
@@ -189,12 +191,14 @@ final class LessonStrip extends Strip {
         }
     }
 
-    /// Beside the panels the controls stay, because *Auto* has no status there.
+    /// Whether *Auto* plays and replaces the controls. In the sidebar the controls stay, because
+    /// *Auto* shows no status there.
     private boolean isAuto() {
         return !isNarrow && model.auto().isPlaying();
     }
 
-    /// *Auto* announces the actions of a turn, in place of the request to the student.
+    /// Returns the turn to show. While *Auto* plays, its announcement replaces the request to the
+    /// student.
     private @Nullable Turn shownTurn() {
         Turn turn = model.turnProperty().get();
         return turn != null && isAuto()
@@ -245,7 +249,7 @@ final class LessonStrip extends Strip {
         fit();
         if (isNewQuestion && asked.choices().isEmpty()) {
             number.clear();
-            // Beside the panels, the user may be typing into a form.
+            // In the sidebar, do not steal the focus: the user may be typing into a form.
             if (!isNarrow || hadFocus) {
                 number.requestFocus();
             }
@@ -265,8 +269,8 @@ final class LessonStrip extends Strip {
         stacked.set(isStacked);
     }
 
-    /// A long text gets smaller letters, so that the stage keeps its size. The strip grows only if
-    /// the smallest ones do not fit.
+    /// Shrinks the font of a long text, so that the stage keeps its size. The strip grows only if
+    /// the smallest font does not fit.
     private void fit() {
         if (isNarrow || getScene() == null || getWidth() <= 0) {
             return;
@@ -297,7 +301,8 @@ final class LessonStrip extends Strip {
         return false;
     }
 
-    /// A question stays the same when its votes change, and when a lecture begins or ends.
+    /// Whether the strip already shows this open question. Compares only the text, so that new
+    /// votes or the start or end of a lecture do not make it a new question.
     private boolean isShown(ShownQuestion asked) {
         return shown != null
                 && shown.stream()
@@ -307,8 +312,8 @@ final class LessonStrip extends Strip {
                                         && was.text().equals(asked.text()));
     }
 
-    /// What the student reads, most important last: a missing thing, the result, the student's
-    /// turn, or the sentence and the question.
+    /// Builds the text nodes of a step, the most important last: a notice of a missing state, the
+    /// result, the student's turn, or the narration and the question.
     private List<Node> parts(@Nullable ShownQuestion asked, @Nullable Turn turn) {
         List<Node> parts = new ArrayList<>();
         Set<GlossaryTerm> linked = new HashSet<>();
@@ -373,14 +378,15 @@ final class LessonStrip extends Strip {
         return !model.references().outputsProperty().get().isEmpty();
     }
 
-    /// 0 if the letters of the output do not follow the room.
+    /// The width available for a command's output; 0 if its font size should not adapt.
     private double outputWidth() {
         return isNarrow || !hasOutput()
                 ? 0
                 : Math.max(1, getWidth() - getInsets().getLeft() - getInsets().getRight());
     }
 
-    /// An output needs the whole width. Then only the bottom line leaves room for the button.
+    /// Lets a command's output span the strip's whole width. Only the bottom line then reserves
+    /// space for the main button.
     private void makeRoomForOutput(VBox column, HBox bottom) {
         boolean isWide = hasOutput() || stacked.get();
         setColumnSpan(column, isWide ? 2 : 1);
@@ -391,7 +397,8 @@ final class LessonStrip extends Strip {
                         : USE_COMPUTED_SIZE);
     }
 
-    /// What follows the texts: how to do the turn, the answers, or what the lesson waits for.
+    /// Builds the nodes below the texts: a hint for the turn, the answers, or the condition that
+    /// the lesson waits for.
     private List<Node> lastPart(@Nullable ShownQuestion asked, @Nullable Turn turn) {
         String waitsFor = model.waitsForProperty().get();
         if (!model.missingProperty().get().isEmpty()
@@ -419,7 +426,8 @@ final class LessonStrip extends Strip {
                 : List.of(line(say("Waiting for %s …", waitsFor), LessonStyles.HINT, "waits-for"));
     }
 
-    /// The first screen: what to do, or what came of it, and what Vitrine is.
+    /// Builds the text nodes of the first screen: the instruction with a notice about Vitrine's
+    /// brokers, or the result of the student's action.
     private List<Node> parts(Welcome welcome, @Nullable Turn turn) {
         List<Node> parts = new ArrayList<>();
         Set<GlossaryTerm> linked = new HashSet<>();
@@ -513,7 +521,7 @@ final class LessonStrip extends Strip {
         main.setVisible(model.phaseProperty().get() == Phase.RUNNING && isKnown && !isAuto());
     }
 
-    /// All that is read, for screen readers.
+    /// Returns all texts and answers of the strip, for screen readers.
     private String spoken() {
         List<String> lines = new ArrayList<>();
         List<Node> parts = new ArrayList<>(text.getChildren());
@@ -575,7 +583,8 @@ final class LessonStrip extends Strip {
         }
     }
 
-    /// Only then the field for the number counts. It keeps its text until the next such question.
+    /// Whether an open question asks for a number. Only then is the number field used; it keeps its
+    /// text until the next such question.
     private boolean asksForNumber() {
         ShownQuestion asked = model.questionProperty().get();
         return asked != null && asked.waits() && asked.choices().isEmpty();
@@ -600,7 +609,8 @@ final class LessonStrip extends Strip {
         return asked != null && asked == unanswered && model.selectedProperty().get() == null;
     }
 
-    /// Whether this is the first step of a student who knows no term yet.
+    /// Whether to show the hint about coloured phrases and underlined terms. It appears at the
+    /// first step of a lesson that assumes no known terms.
     private boolean explainsMarks() {
         Lesson lesson = model.lessonProperty().get();
         return lesson != null

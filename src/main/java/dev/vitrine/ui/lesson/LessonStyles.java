@@ -11,7 +11,7 @@ public final class LessonStyles {
     static final String STEP_STRIP = "v-step-strip";
     static final String STEP_TEXT = "v-step-text";
 
-    /// On a strip whose text needs smaller letters, the largest first.
+    /// Classes for a strip whose text needs a smaller font, the largest font first.
     static final List<String> TIGHTER = List.of("v-tight", "v-tighter", "v-tightest");
 
     /// On the lesson view in a narrow window.
@@ -42,7 +42,8 @@ public final class LessonStyles {
     static final String STEP_PAST = "v-step-past";
     static final String STEP_HERE = "v-step-here";
 
-    /// On a part that looks different after a step was inserted or removed. It has no style.
+    /// Marks a node that looks different after a step was inserted or removed. No CSS rule uses
+    /// this class.
     public static final String STEP_POSITION = "v-step-position";
 
     static final String CAUSE = "v-cause";
@@ -70,8 +71,8 @@ public final class LessonStyles {
     /// On the lesson view while a speaker shows it to a class.
     static final String LECTURE = "v-lecture";
 
-    /// Height of the smallest letters in a lecture, in pixels at 100 %. With [#LECTURE] no letter
-    /// of the lesson view is smaller.
+    /// The smallest font size in a lecture, in pixels at 100 %. With [#LECTURE], no text of the
+    /// lesson view is smaller.
     public static final double SMALLEST_IN_LECTURE = 15;
 
     private static final String SHEET = "lesson.css";

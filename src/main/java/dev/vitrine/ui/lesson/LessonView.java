@@ -49,7 +49,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/// The stage over the whole window, and one strip below it.
+/// The layout of the window during a lesson: a header, the stage, and one strip below it.
 ///
 /// ```text
 /// ‹ Lessons   title   ▬▬▬▬▬▬   ½ speed   Checks   Explore freely
@@ -58,21 +58,24 @@ import java.util.stream.Stream;
 /// ‹ Back   answers, or Show that again ───●                the button
 /// ```
 public final class LessonView extends BorderPane {
-    /// A lower middle has no room for two pictures.
+    /// The minimum height of the middle area, in pixels, for showing both the stage and a second
+    /// picture.
     private static final double HEIGHT_FOR_BOTH = 420;
 
     private static final double STAGE_SHARE = 0.5;
     private static final double CHECKS_GAP = 14;
 
-    /// The sentence on what just happened is in the lowest part of the stage, which has no cards.
+    /// The bottom margin of the sentence on what just happened. It lies over the lowest part of the
+    /// stage, which has no cards.
     private static final double CAUSE_GAP = 3;
 
-    /// The messages of an episode travel there, so its caption reaches into the strip.
+    /// How far the caption moves down into the strip during an episode, in pixels. The episode's
+    /// messages travel through the caption's usual position.
     private static final double PHASES_LOWER = 18;
 
     private static final double STRIP_SHARE = 0.26;
 
-    /// In a narrow window.
+    /// The strip's share of the height in a narrow window.
     private static final double NARROW_SHARE = 0.31;
 
     private static final double ENDING_SHARE = 0.5;
@@ -80,18 +83,18 @@ public final class LessonView extends BorderPane {
     private static final double CHALLENGE_SHARE = 0.335;
     private static final double DIAGNOSIS_SHARE = 0.38;
 
-    /// Height of the smallest letters of a drawing.
+    /// The smallest font size of a drawing.
     private static final double SMALLEST_DRAWN =
             Stream.of(TextStyle.values()).mapToDouble(TextStyle::size).min().orElse(1);
 
-    /// How much the stage shows at a size. More is better.
+    /// Rates how much detail the stage shows at a given size. A higher number means more detail.
     public interface Room {
         int detail(double width, double height);
     }
 
-    /// What the student can do beside the stage.
+    /// Callbacks for the controls around the stage.
     public interface Actions {
-        /// Does what the main button says.
+        /// Runs the action of the main button.
         void press();
 
         /// Plays the lesson again up to a step.
@@ -103,7 +106,9 @@ public final class LessonView extends BorderPane {
         /// Replays the shown step.
         void showAgain();
 
-        /// @param share of the shown step: 0 is its beginning, 1 its result
+        /// Shows a moment of the current step.
+        ///
+        /// @param share the position in the step: 0 is its beginning, 1 its result
         void showMoment(double share);
 
         /// Runs a control of the finished lesson.
@@ -115,28 +120,28 @@ public final class LessonView extends BorderPane {
         /// Puts a whole program on the clipboard, with the address of the lesson's cluster.
         void copy(CodeExample example);
 
-        /// Saves the same in a folder that the student chooses.
+        /// Saves a whole program in a folder that the student chooses.
         void save(CodeExample example);
 
         void startNext();
 
-        /// Saves what the student predicted in all lessons, for the teacher.
+        /// Saves the student's predictions of all lessons, for the teacher.
         ///
-        /// @param name what the student typed; not empty
+        /// @param name the name that the student typed; not empty
         void saveAnswers(String name);
 
-        /// What [#saveAnswers] saves: the first answer to each question.
+        /// The first answer to each question, which [#saveAnswers] saves.
         List<AnswerSheet.Entry> firstAnswers();
 
-        /// All that [#saveAnswers] saves.
+        /// The whole answer sheet that [#saveAnswers] saves.
         AnswerSheet sheet();
 
-        /// Whether the file that was saved last has all of the work.
+        /// Whether the last saved file contains all of the student's work.
         boolean isWorkSaved();
 
-        /// Deletes these answers and the progress, for another student.
+        /// Deletes the answers and the progress, so that another student can begin.
         ///
-        /// @param keepsRun whether the answers since the lesson last started stay
+        /// @param keepsRun whether to keep the answers given since the lesson last started
         void forgetAnswers(boolean keepsRun);
 
         /// The lesson with this id, if the course has it.
@@ -147,13 +152,13 @@ public final class LessonView extends BorderPane {
         /// Shows the page of the course.
         void showLessons();
 
-        /// Shows all that led to what just happened.
+        /// Shows the causes of the event that the caption reports.
         void explainCause();
 
         /// Starts the diagnosis again, in the case with this number.
         void chooseCase(int number);
 
-        /// Shows what led to the state of the thing that the step has selected.
+        /// Shows the causes of the state of the subject that the step has selected.
         void showWhy();
 
         /// Shows the lesson to a class.
@@ -172,7 +177,7 @@ public final class LessonView extends BorderPane {
 
         void setHalfSpeed(boolean chosen);
 
-        /// Gives a setting of a challenge another value.
+        /// Changes a setting of a challenge.
         void change(ChangeableSetting setting, String value);
 
         /// Runs the test of a challenge.
@@ -181,13 +186,13 @@ public final class LessonView extends BorderPane {
         /// Tests a challenge again, with the settings that the student has chosen since.
         void tryAgain();
 
-        /// Shows what became of each record.
+        /// Opens the ledger, which shows what became of each record.
         void showRecords();
 
         /// Saves the run as a file.
         void saveRun();
 
-        /// The moves of a puzzle.
+        /// The source of the moves of a puzzle.
         OfferSource offers();
 
         /// Takes the last move back.
@@ -196,7 +201,7 @@ public final class LessonView extends BorderPane {
         /// Starts the second half of a puzzle.
         void prevent();
 
-        /// For a text about a thing on the stage.
+        /// The colour for a text that refers to this subject on the stage.
         Colour colourOf(Subject thing);
     }
 
@@ -223,9 +228,9 @@ public final class LessonView extends BorderPane {
     private boolean isAlone;
 
     /// @param stage draws the cluster for the lesson
-    /// @param phases stands beside the caption of the stage
+    /// @param phases the row of an episode's phases, shown beside the caption of the stage
     /// @param glossary opens beside the stage
-    /// @param covered covers a node with the window's messages
+    /// @param covered wraps a node in the overlay for the window's messages
     public LessonView(
             LessonModel model,
             Actions actions,
@@ -317,7 +322,8 @@ public final class LessonView extends BorderPane {
         model.trial().openProperty().subscribe(isOpen -> arrange());
         model.code().openProperty().subscribe(isOpen -> arrange());
         model.turnProperty().subscribe(turn -> arrangePictures());
-        // The stage keeps its place while texts come and go, and its room at the end.
+        // Fixed height limits keep the stage in place while texts change, and leave it space at the
+        // end of the lesson.
         strip.minHeightProperty()
                 .bind(
                         Bindings.createDoubleBinding(
@@ -379,7 +385,7 @@ public final class LessonView extends BorderPane {
         return narrow.get() ? NARROW_SHARE : STRIP_SHARE;
     }
 
-    /// Whether the window is so narrow that things stand one below the other.
+    /// Whether the window is narrow, so that the parts are stacked vertically.
     public ObservableValue<Boolean> narrowProperty() {
         return narrow;
     }
@@ -407,8 +413,7 @@ public final class LessonView extends BorderPane {
         }
     }
 
-    /// In a lecture there is only the stage and the strip, and nothing is too small for the last
-    /// row.
+    /// A lecture has no header, and scales the drawings up so that the last row can read them.
     private void arrangeLecture(boolean isLecture) {
         setTop(isLecture ? null : header);
         getStyleClass().remove(LessonStyles.LECTURE);
@@ -434,18 +439,18 @@ public final class LessonView extends BorderPane {
         setBottom(next);
         arrangePictures();
         if (hadFocus && !next.equals(before)) {
-            // Otherwise some other button would get it, and Space would press that.
+            // Otherwise another button would get the focus, and Space would press it.
             focusText();
         }
     }
 
-    /// Unlike [Node#isFocusWithin], also while the user is in another window.
+    /// Whether the focus owner is inside `part`. Unlike [Node#isFocusWithin], this also holds while
+    /// the user is in another window.
     private boolean hasFocus(Node part) {
         Node owner = getScene() == null ? null : getScene().getFocusOwner();
         return Stream.iterate(owner, Objects::nonNull, Node::getParent).anyMatch(part::equals);
     }
 
-    /// The glossary beside the stage.
     public GlossaryPanel glossary() {
         return glossary;
     }
@@ -460,15 +465,16 @@ public final class LessonView extends BorderPane {
         return header.look();
     }
 
-    /// The items of that menu that belong to the lesson.
+    /// The lesson's own items in the menu for appearance and help.
     public List<MenuItem> menuItems() {
         return header.menuItems();
     }
 
-    /// Shows another picture of the cluster; null for none.
+    /// Shows a second picture of the cluster.
     ///
-    /// @param isAlone whether it takes the place of the stage, except during the student's turn;
-    ///   otherwise it is below
+    /// @param source null for no second picture
+    /// @param isAlone whether the picture replaces the stage, except during the student's turn;
+    ///   otherwise it is below the stage
     public void showPicture(@Nullable View source, boolean isAlone) {
         hasPicture = source != null;
         this.isAlone = isAlone;
@@ -479,14 +485,15 @@ public final class LessonView extends BorderPane {
         arrangePictures();
     }
 
-    /// Hides the pictures of the cluster, and shows something else; null shows them again.
+    /// Shows a node in place of the pictures of the cluster; null shows the pictures again.
     public void replaceStage(@Nullable Node other) {
         inPlaceOfStage.setCenter(other);
         inPlaceOfStage.setVisible(other != null);
         pictures.setVisible(other == null);
     }
 
-    /// What the other picture shows, as soon as the cluster has it; null for its own choice.
+    /// Selects the subject that the second picture shows, as soon as the cluster has it. With null,
+    /// the picture chooses a subject itself.
     public void selectInPicture(@Nullable Subject thing) {
         picture.selectionProperty().set(thing);
     }
@@ -495,7 +502,8 @@ public final class LessonView extends BorderPane {
         return picture.selectionProperty().get();
     }
 
-    /// On a low window there is room for only one picture. The student's controls are on the stage.
+    /// Shows the stage, the second picture, or both. A low window has space for only one. The
+    /// student's turn always shows the stage, because the controls are on it.
     private void arrangePictures() {
         boolean isLow = pictures.getHeight() > 0 && pictures.getHeight() < HEIGHT_FOR_BOTH;
         boolean isTurn = model.turnProperty().get() != null;
@@ -507,7 +515,7 @@ public final class LessonView extends BorderPane {
             boolean hadFocus = hasFocus(pictures);
             pictures.getChildren().setAll(wanted);
             if (hadFocus) {
-                // Otherwise some button would get it, and Space would press that.
+                // Otherwise a button would get the focus, and Space would press it.
                 focusText();
             }
         }
@@ -518,7 +526,8 @@ public final class LessonView extends BorderPane {
         scaledPicture.setPrefHeight(pictures.getHeight() * (1 - STAGE_SHARE));
     }
 
-    /// In a lecture the stage gets smaller letters if it shows more with them.
+    /// Sets the function that rates the stage's detail. In a lecture, the stage is scaled down if
+    /// it then shows more.
     public void setRoom(Room needed) {
         stage.setRoom(needed);
     }
@@ -528,14 +537,16 @@ public final class LessonView extends BorderPane {
         stage.setSides(areTwo);
     }
 
-    /// Shows a snapshot in the other picture.
+    /// Shows a snapshot in the second picture.
     public void show(Snapshot snapshot, long nowMs) {
         if (hasPicture) {
             picture.show(snapshot, nowMs);
         }
     }
 
-    /// @param frameMs the pulse's time
+    /// Advances the animation of the second picture.
+    ///
+    /// @param frameMs the time of the pulse
     public void frame(long frameMs) {
         if (hasPicture) {
             picture.frame(frameMs);
@@ -550,15 +561,15 @@ public final class LessonView extends BorderPane {
         stage.setResolution(factor);
     }
 
-    /// Says what just happened and why; empty for nothing.
+    /// Shows the sentence on what just happened and why. An empty sentence hides it.
     public void showCause(String sentence) {
         cause.setText(sentence);
         cause.setVisible(!sentence.isEmpty());
     }
 
-    /// Selects the n-th answer, or presses the n-th control, from 1.
+    /// Selects an answer, presses a control, or chooses a code example by its number, from 1.
     ///
-    /// @return whether there is one
+    /// @return false if nothing has this number
     public boolean select(int place) {
         if (model.code().isShown()) {
             return code.select(place);
@@ -566,7 +577,8 @@ public final class LessonView extends BorderPane {
         return model.trial().isShown() ? trial.select(place) : strip.select(place);
     }
 
-    /// A digit key in a lecture: a vote for the n-th answer, or a digit of the number.
+    /// Handles a digit key in a lecture: a vote for the n-th answer, or a digit of a numeric
+    /// answer.
     public void vote(int digit) {
         if (model.trial().isShown() || model.code().isShown()) {
             select(digit);
@@ -575,12 +587,12 @@ public final class LessonView extends BorderPane {
         }
     }
 
-    /// Takes back the last vote, or the last digit of the number.
+    /// Takes back the last vote, or the last digit of a numeric answer.
     public void takeBackVote() {
         strip.takeBackVote();
     }
 
-    /// What screen readers say about the keys.
+    /// Sets the help text on the keys, for screen readers.
     public void setHelp(String keys) {
         strip.setAccessibleHelp(keys);
     }
@@ -590,7 +602,7 @@ public final class LessonView extends BorderPane {
         getBottom().requestFocus();
     }
 
-    /// Does what the main button says, if it can be pressed.
+    /// Runs the action of the main button, if the button can be pressed.
     public void press() {
         if (getBottom() instanceof Strip shown) {
             shown.press();

@@ -17,7 +17,8 @@ import javafx.scene.layout.VBox;
 
 import java.util.List;
 
-/// The questions that went wrong, one at a time. It is as high as the longest, so nothing moves.
+/// Shows the wrongly answered questions, one at a time. The box is as high as the longest question,
+/// so paging does not change the layout.
 final class MissedQuestions extends VBox {
     private static final double GAP = 4;
 

@@ -28,8 +28,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/// The buttons for the moves of a puzzle, and *Other…* with everything else. A move that is not
-/// possible is grey, and says why.
+/// The buttons for the moves of a puzzle, and *Other…* with a menu of all other actions. The button
+/// of an impossible move is grey, and its tooltip gives the reason.
 final class MoveButtons extends FlowPane {
     private static final PseudoClass REFUSED = PseudoClass.getPseudoClass("refused");
     private static final double GAP = 8;
@@ -57,7 +57,7 @@ final class MoveButtons extends FlowPane {
         getChildren().add(other);
     }
 
-    /// The buttons follow the state of the cluster.
+    /// Updates the text and the refusal of each button from the state of the cluster.
     void update() {
         Offers offers = source.offers();
         other.setText(say("Other…"));
@@ -81,7 +81,8 @@ final class MoveButtons extends FlowPane {
                         : all.getFirst().offer().refusal();
     }
 
-    /// A refused offer says why when it is run.
+    /// Opens a menu if the button has several moves and one of them is possible. Otherwise runs the
+    /// first offer, which reports the reason if it is refused.
     private void press(MoveButton move, Button button) {
         List<MoveButton.Move> all = move.moves(source.offers());
         if (all.size() > 1 && refusal(all).isEmpty()) {
@@ -105,7 +106,7 @@ final class MoveButtons extends FlowPane {
         return item;
     }
 
-    /// Each thing leads to its own menu.
+    /// Builds the menu of *Other…*. Each subject has an item that opens the subject's own menu.
     private ContextMenu others() {
         Offers offers = source.offers();
         ContextMenu menu = new ContextMenu();

@@ -11,10 +11,11 @@ import javafx.scene.Node;
 
 import java.util.List;
 
-/// Ties the output of a step to the stage. The value that the student points at has rings there;
-/// otherwise the values that stand out in the output have them.
+/// Highlights values of a step's output with rings on the stage. The value that the student points
+/// at gets rings. If there is none, the values that stand out in the output get them.
 record OutputRings(LessonModel model, StageLight light, Node cause) {
-    /// @param cause the sentence on what just happened, which has the place of a value's meaning
+    /// @param cause the sentence on what just happened; it is hidden while the explanation of a
+    ///   value takes its position
     static void install(LessonModel model, StageLight light, Node cause) {
         OutputRings rings = new OutputRings(model, light, cause);
         for (Observable each :
@@ -35,7 +36,7 @@ record OutputRings(LessonModel model, StageLight light, Node cause) {
         ShownQuestion asked = model.questionProperty().get();
         List<OutputValue> lit =
                 ValueMarks.of(model).lit(model.references().outputsProperty().get());
-        // The meaning of a value would be the answer.
+        // While a question waits for the output, explaining a value would reveal the answer.
         OutputValue explained = asked != null && asked.waitsForOutput() ? null : pointed;
         light.showAll(pointed == null ? lit : List.of(pointed), explained);
         cause.setOpacity(explained == null ? 1 : 0);

@@ -54,10 +54,11 @@ final class PuzzleStrip extends Strip {
     private static final PseudoClass BAD = PseudoClass.getPseudoClass("bad");
     private static final double GAP = 6;
 
-    /// The newest moves that it names.
+    /// The maximum number of moves that the strip lists. It lists the newest.
     private static final int MOVES_SHOWN = 4;
 
-    /// How often it follows the state of the cluster, in the cluster's time.
+    /// The minimum interval, in the cluster's time, between two updates from the state of the
+    /// cluster.
     private static final long FOLLOW_MS = 500;
 
     private final PuzzleModel puzzle;
@@ -173,7 +174,8 @@ final class PuzzleStrip extends Strip {
                                 : ""));
     }
 
-    /// A move or a setting of *Auto* takes the large sentence, and the goal moves below it.
+    /// Shows the move or setting that *Auto* announces as the large sentence, and the goal below
+    /// it.
     private PuzzleTexts withAnnouncement(PuzzleTexts texts) {
         boolean isChoosing =
                 puzzle.isPreventing()

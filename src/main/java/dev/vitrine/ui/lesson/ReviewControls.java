@@ -29,7 +29,8 @@ final class ReviewControls extends HBox {
     private final Slider slider = SafeControls.guard(new Slider(0, 1, 1));
     private final Label earlier = new Label();
 
-    /// @param text gets the focus when a control loses it, so that Space presses no other button
+    /// @param text gets the focus when a control is hidden or disabled, so that Space presses no
+    ///   other button
     ReviewControls(LessonModel model, LessonView.Actions actions, Node text) {
         this.model = model;
         this.text = text;
@@ -81,7 +82,7 @@ final class ReviewControls extends HBox {
         return this;
     }
 
-    /// @param isShown whether there is room for the slider, and for the name of an earlier step
+    /// @param isShown whether there is space for the slider and for the label *Earlier step*
     void showSlider(boolean isShown) {
         getChildren()
                 .setAll(isShown ? List.of(back, again, slider, earlier) : List.of(back, again));
@@ -97,7 +98,8 @@ final class ReviewControls extends HBox {
         Phase phase = model.phaseProperty().get();
         boolean isLesson = phase == Phase.RUNNING || phase == Phase.FINISHED;
         show(this, isLesson && model.welcomeProperty().get() == null);
-        // They keep their room, so that nothing moves under a click that pauses Auto.
+        // The hidden controls keep their space, so that nothing moves under a click that pauses
+        // Auto.
         setVisible(isManaged() && !model.auto().isPlaying());
         boolean isHidden = model.diagnosis().isHidden();
         boolean isFirst = (model.isAtFirstStep() && !model.isAfterVote()) || isHidden;

@@ -6,7 +6,7 @@ import dev.vitrine.ui.draw.DrawingView;
 import javafx.scene.layout.Region;
 import javafx.scene.transform.Scale;
 
-/// Shows a drawing larger, so that it can be read from the back of a classroom.
+/// Scales a drawing up, so that it can be read from the back of a classroom.
 final class ScaledDrawing extends Region {
     /// The size of a drawing at 100 %.
     private static final double WIDTH = 1_000;
@@ -14,7 +14,7 @@ final class ScaledDrawing extends Region {
     private static final double HEIGHT = 440;
     private static final double SCALE_MAX = 2;
 
-    /// The steps in which a drawing gets smaller until it has room.
+    /// The decrement of the scale in the search for a scale that shows all details.
     private static final double SCALE_STEP = 0.02;
 
     private final DrawingView drawing;
@@ -32,7 +32,8 @@ final class ScaledDrawing extends Region {
         setMinSize(0, 0);
     }
 
-    /// @param times the smallest scale, unless only a smaller one gives the drawing its room
+    /// @param times the minimum scale; a smaller scale is used only if the drawing then shows more
+    ///   detail
     void setScaleMin(double times) {
         scaleMin = times;
         requestLayout();
@@ -44,9 +45,10 @@ final class ScaledDrawing extends Region {
         requestLayout();
     }
 
-    /// With less than this height, the drawing keeps its layout and gets smaller as a whole.
+    /// Sets a minimum layout height. In a lower region, the drawing keeps its layout and is scaled
+    /// down as a whole.
     ///
-    /// @param height 0 to lay it out for the height that there is
+    /// @param height 0 to lay the drawing out for the available height
     void keepHeight(double height) {
         if (height != keptHeight) {
             keptHeight = height;
@@ -62,7 +64,7 @@ final class ScaledDrawing extends Region {
         return getHeight() > 0 ? getHeight() / height() : 1;
     }
 
-    /// What the drawing needs for its present content.
+    /// Sets the function that rates how much of its present content the drawing shows at a size.
     void setRoom(LessonView.Room needed) {
         room = needed;
         if (times() * shrinking() != scale.getX()) {
@@ -70,8 +72,8 @@ final class ScaledDrawing extends Region {
         }
     }
 
-    /// As large as fits. Where [#scaleMin] asks for more, large letters must not cost what the
-    /// drawing would show with smaller ones.
+    /// Computes the largest scale that fits. If [#scaleMin] is larger, the scale grows towards it
+    /// as far as the drawing loses no detail.
     private double times() {
         double width = hasSides ? SidesLayout.WIDTH : WIDTH;
         double height = hasSides ? SidesLayout.HEIGHT : HEIGHT;

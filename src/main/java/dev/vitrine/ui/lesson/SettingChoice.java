@@ -14,17 +14,18 @@ import javafx.util.StringConverter;
 
 import java.util.function.BiConsumer;
 
-/// One setting that the student may change in a challenge, with its values.
+/// A labelled combo box for one setting that the student may change in a challenge.
 final class SettingChoice extends VBox {
     private final ChangeableSetting setting;
     private final ChallengeModel challenge;
     private final ComboBox<String> choice = new ComboBox<>();
     private final InvalidationListener follower = _ -> follow();
 
-    /// Whether the value is being filled in, which is no choice of the student.
+    /// True while the code sets the value, so that the listener does not report a choice of the
+    /// student.
     private boolean fills;
 
-    /// @param change gives a setting another value
+    /// @param change called with the value that the student chooses
     SettingChoice(
             ChangeableSetting setting,
             String words,
@@ -74,7 +75,7 @@ final class SettingChoice extends VBox {
         String value = challenge.valuesProperty().get().get(setting.key());
         fills = true;
         if (value != null && !choice.getItems().contains(value)) {
-            // It was set with the usual buttons of the window.
+            // The student has set this value with the usual controls of the window.
             choice.getItems().add(value);
         }
         choice.setValue(value);

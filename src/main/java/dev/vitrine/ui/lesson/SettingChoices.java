@@ -25,8 +25,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 
-/// What the student may change in a challenge: a card for each producer, consumer, topic and so on,
-/// with the values to choose from. After the test, its verdict is above the cards.
+/// The panel with the settings that the student may change in a challenge. Each producer, consumer,
+/// topic and so on has a card with the values to choose from. After the test, the verdict is above
+/// the cards.
 final class SettingChoices extends VBox {
     private static final double WIDTH = 250;
     private static final double CARD_GAP = 12;
@@ -37,10 +38,11 @@ final class SettingChoices extends VBox {
 
     private final Label verdict = new Label();
 
-    /// The line "You may change:" of each card. The verdict needs their room.
+    /// The label "You may change:" of each card. These labels are hidden to make space for the
+    /// verdict.
     private final List<Label> invitations = new ArrayList<>();
 
-    /// @param change gives a setting another value
+    /// @param change called with the value that the student chooses
     SettingChoices(LessonModel model, BiConsumer<ChangeableSetting, String> change) {
         super(CARD_GAP);
         this.challenge = model.challenge();
@@ -66,7 +68,7 @@ final class SettingChoices extends VBox {
 
         invitations.clear();
         Lesson lesson = challenge.lessonProperty().get();
-        // The strip of a puzzle has its settings.
+        // A puzzle shows its settings in its own strip.
         Challenge now = lesson == null || lesson.puzzle() != null ? null : lesson.challenge();
         setVisible(now != null);
         setManaged(now != null);

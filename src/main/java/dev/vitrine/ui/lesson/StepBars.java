@@ -15,7 +15,7 @@ import javafx.scene.layout.HBox;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A bar for each step of the lesson. Pressing it replays the lesson up to there.
+/// A row with a bar for each step of the lesson. Pressing a bar replays the lesson up to that step.
 final class StepBars extends HBox {
     private static final double STEP_GAP = 4;
     private static final double CHAPTER_GAP = 12;
@@ -40,7 +40,7 @@ final class StepBars extends HBox {
         arrange();
     }
 
-    /// Uses the buttons again that are there: styling new ones takes long.
+    /// Updates the bars. Reuses the existing buttons, because styling new ones is slow.
     private void arrange() {
         List<Chapter> chapters =
                 model.welcomeProperty().get() == null ? List.copyOf(model.chapters()) : List.of();

@@ -15,12 +15,13 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.RowConstraints;
 
-/// A strip below the stage: what the student reads at the left, and the main button at the right.
+/// The base class of the strips below the stage: text at the left, and the main button at the
+/// right.
 abstract class Strip extends GridPane {
     final LessonModel model;
     final Button main = PanelParts.button("");
 
-    /// The key that presses the main button.
+    /// The label that names the key for the main button.
     final Label keyHint = new Label();
 
     Strip(String id, LessonModel model) {
@@ -49,14 +50,15 @@ abstract class Strip extends GridPane {
         main.setOnAction(event -> act());
     }
 
-    /// @param buttons the main button, or a part that has it
+    /// @param buttons the main button, or a node that contains it
     final void fill(Node text, Node buttons) {
         GridPane.setValignment(buttons, VPos.BOTTOM);
         add(text, 0, 0);
         add(buttons, 1, 0);
     }
 
-    /// The node keeps its room, so that nothing moves under a click that pauses *Auto*.
+    /// Hides the controls while *Auto* plays. They keep their space, so that nothing moves under a
+    /// click that pauses *Auto*.
     final void hideDuringAuto(Node controls) {
         model.auto().stateProperty().subscribe(_ -> controls.setVisible(!model.auto().isPlaying()));
     }
@@ -67,10 +69,11 @@ abstract class Strip extends GridPane {
         return announcement.isEmpty() ? sentence : announcement;
     }
 
-    /// Does what the main button says.
+    /// Runs the action of the main button.
     abstract void act();
 
-    /// The same, if the button can be pressed.
+    /// Runs the action of the main button if the button is visible and enabled. Otherwise calls
+    /// `refuse`.
     final void press() {
         if (!main.isDisabled() && main.isVisible()) {
             act();
@@ -79,7 +82,7 @@ abstract class Strip extends GridPane {
         }
     }
 
-    /// The key of the main button was pressed, but the button cannot be.
+    /// Called when the key of the main button is pressed while the button is hidden or disabled.
     void refuse() {}
 
     /// @param isNarrow whether the buttons are below the text

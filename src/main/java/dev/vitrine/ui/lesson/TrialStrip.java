@@ -19,8 +19,8 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 
-/// The strip after the last step: what to try, and the controls for it. Its main button leads to
-/// the last page.
+/// The strip after the last step. It suggests an experiment, and has the controls for it. Its main
+/// button continues towards the last page.
 final class TrialStrip extends Strip {
     private static final double GAP = 8;
     private static final double CONTROL_GAP = 16;
@@ -84,9 +84,9 @@ final class TrialStrip extends Strip {
         }
     }
 
-    /// Presses the n-th control, from 1.
+    /// Presses the control with this number, from 1.
     ///
-    /// @return whether there is one
+    /// @return false if no control has this number
     boolean select(int number) {
         boolean isThere = number >= 1 && number <= controls.size();
         if (isThere) {

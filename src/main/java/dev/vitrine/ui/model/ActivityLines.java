@@ -24,7 +24,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 
-/// The events as text, newest first, with a filter.
+/// The list of the cluster's events as lines of text, newest first, with a filter.
 public final class ActivityLines {
     private static final DateTimeFormatter CLOCK =
             DateTimeFormatter.ofPattern("HH:mm:ss.SSS", Locale.ROOT)
@@ -68,7 +68,8 @@ public final class ActivityLines {
         }
     }
 
-    /// How many of these lines are already listed. None if they belong to another run or moment.
+    /// Counts the lines up to the newest one that is already listed. Returns 0 if the lines belong
+    /// to another run or moment.
     private int known(List<ActivityLine> lines) {
         if (all.isEmpty()) {
             return 0;

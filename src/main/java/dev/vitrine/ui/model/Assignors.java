@@ -15,7 +15,7 @@ final class Assignors {
 
     private static final String CLASSIC_PACKAGE = "org.apache.kafka.clients.consumer.";
 
-    /// Maps the short name of a classic assignor to its class.
+    /// The client setting that names the class of a classic assignor.
     private static final String CLASSIC_SETTING = "partition.assignment.strategy";
 
     private static final Map<String, String> CLASSES =
@@ -38,7 +38,7 @@ final class Assignors {
                     "cooperative-sticky",
                     "uniform");
 
-    /// The assignor of a plan's settings.
+    /// The short name of the assignor in a plan's settings.
     static String of(ConsumerPlan plan) {
         String strategy = plan.settings().getOrDefault(CLASSIC_SETTING, "");
         return CLASSES.entrySet().stream()
@@ -48,7 +48,7 @@ final class Assignors {
                 .orElse(plan.settings().getOrDefault(SERVER_SETTING, Forms.DEFAULT));
     }
 
-    /// Why an assignor can't be used with a protocol.
+    /// The error message if the protocol has no such assignor; otherwise empty.
     static Optional<String> rejection(String assignor, boolean classic) {
         boolean known =
                 assignor.equals(Forms.DEFAULT)

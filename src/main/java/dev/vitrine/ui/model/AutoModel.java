@@ -37,12 +37,12 @@ public final class AutoModel {
         return state.get() == State.PLAYING;
     }
 
-    /// Does what a click on its switch does.
+    /// Turns *Auto* off if it is playing. Otherwise starts or resumes it.
     public void toggle() {
         state.set(isPlaying() ? State.OFF : State.PLAYING);
     }
 
-    /// The user has pressed a key, clicked or scrolled.
+    /// Counts a key press, click or scroll of the user, and pauses *Auto* if it is playing.
     public void onInput() {
         inputs++;
         if (isPlaying()) {
@@ -55,7 +55,7 @@ public final class AutoModel {
         return inputs;
     }
 
-    /// One line that says when *Auto* goes on, or that it is paused.
+    /// The status line, which says when *Auto* continues, or that it is paused.
     public StringProperty statusProperty() {
         return status;
     }

@@ -11,9 +11,9 @@ import java.util.Properties;
 ///
 /// @param version empty if Maven did not make this build
 /// @param commit empty for a build without Git
-/// @param address of the project's repository on the web; empty if the build was not told
+/// @param address the URL of the project's repository; empty if the build was given none
 public record BuildInfo(String version, String commit, String address) {
-    /// The execution `version` in `pom.xml` writes it.
+    /// The execution `version` in `pom.xml` writes this resource.
     private static final String FILE = "/dev/vitrine/build.properties";
 
     public static BuildInfo current() {
@@ -31,7 +31,7 @@ public record BuildInfo(String version, String commit, String address) {
                 written.getProperty("address", ""));
     }
 
-    /// What follows the name Vitrine, such as `0.2.0 (commit 1a2b3c4d)`.
+    /// The version text that follows the name Vitrine, such as `0.2.0 (commit 1a2b3c4d)`.
     public String text() {
         if (version.isEmpty()) {
             return say("(development build)");

@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 
 /// The lessons as the window lists them: the parts of the course, then other lessons.
 ///
-/// @param title of a teacher's course; otherwise empty
-/// @param questions those that its lessons and the glossary answer
+/// @param title the title of a teacher's course; otherwise empty
+/// @param questions the questions that the lessons and the glossary answer
 /// @param plans the courses for teachers that come with Vitrine
 public record Catalogue(
         String title, List<Part> parts, List<CourseQuestion> questions, List<Plan> plans) {
@@ -27,7 +27,7 @@ public record Catalogue(
 
     public record Plan(String title, LessonLibrary course) {}
 
-    /// What stands beside the title of a part: its minutes in a class, and what it is about.
+    /// The text beside the title of a part: its duration in a class, if known, and its description.
     public static String about(Course.Part part) {
         return part.minutes() == 0
                 ? part.about()
@@ -51,14 +51,17 @@ public record Catalogue(
                                 && part.lessons.contains(lesson));
     }
 
-    /// @param file the lesson's file
-    /// @param level as its file says: `first steps`, `basics`, `advanced`
-    /// @param minutes how long it takes; 0 if it does not say
-    /// @param tags words by which it is found
-    /// @param terms the terms that it introduces
-    /// @param uses the terms in its texts
-    /// @param trouble why it can't be played, with line and column; empty when it can
-    /// @param isExercise whether the student writes a program. Its progress counts passed tests
+    /// One lesson in the catalogue.
+    ///
+    /// @param level as in the lesson's file: `first steps`, `basics`, `advanced`
+    /// @param minutes the duration; 0 if the file gives none
+    /// @param tags keywords for the search
+    /// @param terms the terms that the lesson introduces
+    /// @param uses the terms in the lesson's texts
+    /// @param trouble the error that prevents playing the lesson, with line and column; empty for
+    ///   none
+    /// @param isExercise whether the student writes a program. The progress then counts passed
+    ///   tests
     public record Entry(
             Path file,
             String title,
@@ -90,7 +93,7 @@ public record Catalogue(
                     false, false);
         }
 
-        /// The file's name without its ending.
+        /// The file name without its extension.
         public String id() {
             return idOf(file);
         }
@@ -115,22 +118,23 @@ public record Catalogue(
 
     /// The user's progress in a lesson.
     ///
-    /// @param chapter the last one that was reached, from 1; 0 for none
-    /// @param chapters how many there are
-    /// @param step at which the user has left it, from 1 through all chapters; 0 for none
-    /// @param steps how many there are; 0 without such a step
+    /// @param chapter the last chapter that was reached, from 1; 0 for none
+    /// @param chapters the number of chapters
+    /// @param step the step at which the user left the lesson, counted from 1 through all chapters;
+    ///   0 for none
+    /// @param steps the number of steps; 0 if `step` is 0
     public record Progress(int chapter, int chapters, boolean done, int step, int steps) {
         public static final Progress NONE = new Progress(0, 0, false);
 
-        /// The first of a puzzle's two halves is won.
+        /// The progress after the student has won the first of a puzzle's two halves.
         public static final Progress GOAL_REACHED = new Progress(1, 2, false);
 
-        /// Without a step.
+        /// Creates a progress without a step.
         public Progress(int chapter, int chapters, boolean done) {
             this(chapter, chapters, done, 0, 0);
         }
 
-        /// The same with another step; 0 for none.
+        /// A copy at step `other` of `of` steps; 0 for no step.
         public Progress at(int other, int of) {
             return new Progress(chapter, chapters, done, other, of);
         }
@@ -150,21 +154,21 @@ public record Catalogue(
         }
     }
 
-    /// The name of a lesson's file without its ending.
+    /// The name of a lesson's file without its extension.
     public static String idOf(Path file) {
         String name = String.valueOf(file.getFileName());
         int dot = name.lastIndexOf('.');
         return dot < 0 ? name : name.substring(0, dot);
     }
 
-    /// Without the exercises, which are apart from the order of the course.
+    /// All entries except the exercises, which are not part of the order of the course.
     private Stream<Entry> lessons() {
         return parts.stream()
                 .flatMap(part -> part.lessons().stream())
                 .filter(entry -> !entry.isExercise());
     }
 
-    /// Those of all lessons and exercises, in order.
+    /// The files of all lessons and exercises, in order.
     public List<Path> files() {
         return parts.stream().flatMap(part -> part.lessons().stream()).map(Entry::file).toList();
     }
@@ -186,12 +190,14 @@ public record Catalogue(
         return lessons().filter(this::isToDo).findFirst();
     }
 
-    /// The lesson after this one: the next that is neither done nor skipped, or else the first.
+    /// The next lesson after `file` that is neither done nor skipped. The search wraps around to
+    /// the start of the course, and never returns `file` itself.
     public Optional<Entry> after(Path file) {
         return after(file, this::isToDo);
     }
 
-    /// The same without puzzles, which each student solves alone.
+    /// The next lesson for a lecture: like `after`, but leaves out puzzles, which each student
+    /// solves alone.
     public Optional<Entry> afterInLecture(Path file) {
         return after(file, lesson -> !lesson.isPuzzle() && isToDo(lesson));
     }

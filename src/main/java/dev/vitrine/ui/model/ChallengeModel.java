@@ -28,7 +28,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/// What a challenge shows in the lesson view.
+/// The view model of a challenge: its state, settings, hints and test results.
 ///
 /// ```text
 /// STARTING ─→ CHANGING ─→ TESTING ─→ PASSED
@@ -72,10 +72,10 @@ public final class ChallengeModel {
     private final StringProperty event = new SimpleStringProperty(this, "event", "");
     private Map<String, String> unchanged = Map.of();
 
-    /// Another lesson begins. The same challenge keeps its results and its hint if the student
-    /// tries it again.
+    /// Resets the model for a lesson that begins.
     ///
-    /// @param again whether the student tries it again
+    /// @param again whether the student retries the same challenge, which then keeps its results,
+    ///   values and hint
     public void begin(Lesson next, boolean again) {
         if (!again) {
             hint.set(0);
@@ -97,7 +97,7 @@ public final class ChallengeModel {
         lesson.set(null);
     }
 
-    /// The test starts.
+    /// Resets all results to open, and enters the state `TESTING`.
     public void beginTest() {
         Lesson now = lesson.get();
         if (now != null) {
@@ -122,7 +122,8 @@ public final class ChallengeModel {
                         : each);
     }
 
-    /// The test is over.
+    /// Ends the test, and derives the state from the outcome. A puzzle that passes only by chance
+    /// fails.
     public void end(Outcome outcome) {
         if (outcome.passed() && isLuck()) {
             event.set(
@@ -139,7 +140,8 @@ public final class ChallengeModel {
         }
     }
 
-    /// The moves of a puzzle do not do their harm in each run.
+    /// Whether a puzzle's test can have passed only by chance, because the settings contain no
+    /// remedy. The moves of a puzzle do not cause their harm in every run.
     private boolean isLuck() {
         Lesson now = lesson.get();
         return now != null
@@ -152,12 +154,12 @@ public final class ChallengeModel {
         unchanged = all;
     }
 
-    /// Whether the test is over, and has found a fault.
+    /// Whether the test has a verdict, and at least one fact fails.
     public boolean hasFailedFact() {
         return hasVerdict() && results.stream().anyMatch(each -> each.verdict() == Verdict.FAILS);
     }
 
-    /// The most important sentence: the goal, what happens, or the result.
+    /// The main sentence of the strip: the goal, the current event of the test, or the result.
     public String sentence() {
         Lesson shown = lesson.get();
         Challenge now = challenge();
@@ -176,13 +178,13 @@ public final class ChallengeModel {
         };
     }
 
-    /// What the remedy of a puzzle costs, once it has passed the test.
+    /// The sentence on the cost of a puzzle's remedy; empty until the remedy has passed the test.
     public Optional<String> cost() {
         return remedy().filter(_ -> state.get() == State.PASSED)
                 .map(it -> say("The cost: %s", it.cost()));
     }
 
-    /// Whether the remedy that has passed the test accepts another harm.
+    /// Whether the chosen remedy accepts another harm.
     public boolean isLessSafe() {
         return remedy().filter(Puzzle.Remedy::isLessSafe).isPresent();
     }
@@ -231,8 +233,8 @@ public final class ChallengeModel {
         return lesson.get() != null && (now == State.PASSED || now == State.FAILED);
     }
 
-    /// Whether the test is over and not passed. What the student changes now is for the next
-    /// cluster.
+    /// Whether the test is over and not passed. Settings that the student changes now apply to the
+    /// next cluster.
     public boolean isToBeRepeated() {
         return state.get() == State.FAILED || state.get() == State.BROKEN;
     }
@@ -245,7 +247,7 @@ public final class ChallengeModel {
         }
     }
 
-    /// A setting has another value.
+    /// Stores the present value of a setting.
     public void setValue(String key, String value) {
         Map<String, String> changed = new LinkedHashMap<>(values.get());
         changed.put(key, value);
@@ -280,7 +282,8 @@ public final class ChallengeModel {
         return hint;
     }
 
-    /// What the test does now, or why it has no result; may be empty.
+    /// The sentence on the test's current action, or on why it has failed or has no result; may be
+    /// empty.
     public StringProperty eventProperty() {
         return event;
     }

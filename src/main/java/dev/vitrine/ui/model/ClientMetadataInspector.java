@@ -31,7 +31,8 @@ import java.util.stream.Collectors;
 record ClientMetadataInspector(Snapshot snapshot, long nowMs) {
     private static final String UNKNOWN = "–";
 
-    /// Shorter errors are shown without a duration.
+    /// Metadata that was outdated for a shorter time is described as "a moment", without a
+    /// duration.
     private static final long SEEN_MS = 100;
 
     /// Empty for a client that reported no metadata.

@@ -44,7 +44,7 @@ public record ClusterStatus(
 
     private static final String BEGAN = english("Click to see when it began.");
 
-    /// Groups in a tooltip, beside the first.
+    /// The maximum number of further groups that a tooltip names, in addition to the first.
     private static final int GROUPS_NAMED_MAX = 10;
 
     private static final String HOST = "127.0.0.1";
@@ -55,10 +55,10 @@ public record ClusterStatus(
     /// A problem of the cluster.
     ///
     /// @param text empty when there is no problem
-    /// @param inShort for a narrow bar
+    /// @param inShort the text for a narrow bar
     /// @param meaning an explanation
-    /// @param fromMs when it started; [#FROM_THE_START] when it was always there
-    /// @param about what it concerns
+    /// @param fromMs when the problem started; [#FROM_THE_START] when it was always there
+    /// @param about the affected subject
     public record Warning(String text, String inShort, String meaning, long fromMs, Subject about) {
         static final long FROM_THE_START = 0;
         private static final Warning NONE = new Warning("", "", "");
@@ -84,7 +84,8 @@ public record ClusterStatus(
                     other.about);
         }
 
-        /// Adds when the incident started.
+        /// A copy with the start time and the subject of the first lasting incident of this kind,
+        /// if there is one.
         private Warning since(Snapshot snapshot, Incident.Kind kind) {
             return lasting(snapshot, kind).stream()
                     .findFirst()
@@ -99,7 +100,8 @@ public record ClusterStatus(
                     .orElse(this);
         }
 
-        /// A problem of consumer groups. If several have it, the first one is described.
+        /// The warning for the lasting incidents of consumer groups of this kind. If several groups
+        /// are affected, the first is described.
         private static Warning of(Snapshot snapshot, Incident.Kind kind, String inShort) {
             List<Incident> all = lasting(snapshot, kind);
             if (all.isEmpty()) {
@@ -212,8 +214,8 @@ public record ClusterStatus(
                 .since(snapshot, Incident.Kind.LEADERLESS);
     }
 
-    /// Groups and transactions stop when Kafka's internal topics have no leader, so this is not
-    /// left out.
+    /// The warning for internal topics without a leader. They matter because groups and
+    /// transactions then stop.
     private static Warning internalLeaderless(Snapshot snapshot) {
         String names =
                 snapshot.topics().stream()
@@ -247,7 +249,8 @@ public record ClusterStatus(
                         .collect(Collectors.joining("\n")));
     }
 
-    /// With Kafka's port the host is `localhost`, as in the user's programs.
+    /// The bootstrap addresses, running brokers first. If a broker has Kafka's default port, the
+    /// host is `localhost`, as in the user's programs.
     private static String bootstrap(List<NodeView> nodes) {
         boolean hasKafkaPort =
                 nodes.stream().anyMatch(node -> node.brokerPort() == ClusterSetup.KAFKA_PORT);
@@ -265,7 +268,7 @@ public record ClusterStatus(
         return addresses.length < 2 ? bootstrap : addresses[0] + "  +" + (addresses.length - 1);
     }
 
-    /// The same without the host: `:19092 +2`.
+    /// The first port and the number of other addresses: `:19092 +2`.
     public String portInShort() {
         return bootstrapInShort().replaceFirst("^[^:]+", "");
     }

@@ -15,7 +15,8 @@ import javafx.beans.property.SimpleObjectProperty;
 import java.util.List;
 import java.util.Optional;
 
-/// The page *In your program*. It comes after what the student can try, and before the last page.
+/// The view model of the page *In your program*. This page follows *Try this*, and precedes the
+/// last page.
 public final class CodeModel {
     private final ObjectProperty<CodePage> page =
             new SimpleObjectProperty<>(this, "page", CodePage.NONE);
@@ -34,7 +35,8 @@ public final class CodeModel {
         return page;
     }
 
-    /// The language that the student has chosen. It stays for the next lessons.
+    /// The programming language that the student has chosen. The choice is kept for the next
+    /// lessons.
     public ObjectProperty<Kind> wantedProperty() {
         return wanted;
     }
@@ -52,7 +54,7 @@ public final class CodeModel {
         return phase.get() == Phase.FINISHED && open.get() && !trial.isShown();
     }
 
-    /// The one in the wanted language, or else the first.
+    /// The example in the chosen language, or else the first example.
     public Optional<CodeExample> chosen() {
         List<CodeExample> all = page.get().examples();
         return all.stream()
@@ -61,7 +63,8 @@ public final class CodeModel {
                 .or(() -> all.stream().findFirst());
     }
 
-    /// Those of all languages, so that the stage stays the same; none while the page is not shown.
+    /// The references of the examples in all languages, so that a change of language does not
+    /// change the stage. Empty while the page is not shown.
     public List<Reference> references() {
         return isShown() ? page.get().references() : List.of();
     }

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// What the window, a web page and a hand-out say about a program of a lesson.
+/// The texts that accompany a lesson's code example in the window, on a web page and in a hand-out.
 public final class CodeText {
     private CodeText() {}
 
@@ -28,12 +28,12 @@ public final class CodeText {
         return say(kind == Kind.COMMAND ? "The whole command" : "The whole program");
     }
 
-    /// The line that runs a saved program; empty for a command.
+    /// The command line that runs a saved program; empty if the example is itself a command.
     public static String commandFor(CodeExample example) {
         return StarterFiles.commandFor(Path.of(example.fileName()));
     }
 
-    /// The sentence before that line, in the window.
+    /// The sentence that tells a user of the window how to run the example.
     public static String howToRun(Kind kind) {
         return switch (kind) {
             case PYTHON -> say("Copy or save the whole program. It runs against this cluster:");
@@ -48,7 +48,7 @@ public final class CodeText {
         };
     }
 
-    /// The same for a reader who has no window yet.
+    /// The sentence that tells a reader outside the window how to run the example.
     public static String howToRunElsewhere(Kind kind) {
         return switch (kind) {
             case PYTHON ->

@@ -14,7 +14,7 @@ public final class CommandLines {
     /// @param text the command
     public record Line(String what, String text) {}
 
-    /// @param bootstrap `127.0.0.1:19092,…`
+    /// @param bootstrap the brokers' addresses, such as `127.0.0.1:19092,…`
     /// @param topic the topic for the commands
     public static List<Line> of(String bootstrap, String topic, OperatingSystem system) {
         String ending = system == OperatingSystem.WINDOWS ? "bat" : "sh";

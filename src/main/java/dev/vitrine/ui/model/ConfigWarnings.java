@@ -26,11 +26,11 @@ public record ConfigWarnings(Snapshot snapshot, Map<String, String> brokerSettin
     private static final String UNCLEAN = "unclean.leader.election.enable";
     private static final String CLEANUP = "cleanup.policy";
 
-    /// @param text short, for a chip
+    /// @param text a short label for a chip
     /// @param consequence what can happen, in a sentence
     public record Warning(String text, String consequence) {}
 
-    /// The findings for a subject.
+    /// The warnings about the settings of a subject; empty for null.
     public List<Warning> of(@Nullable Subject subject) {
         return switch (subject) {
             case Subject.OfTopic(String topic) -> ofTopic(snapshot.topic(topic));

@@ -11,10 +11,11 @@ import java.util.List;
 
 /// A number that the student of a diagnosis sees in place of the stage.
 ///
-/// @param isWrong whether it is a symptom
-/// @param meaning may be empty
+/// @param isWrong whether the number is a symptom
+/// @param meaning an explanation; may be empty
 public record DiagnosisCount(String name, long count, boolean isWrong, String meaning) {
-    /// What the lesson's programs count together. It shows a symptom, and names no program.
+    /// The totals of sent, confirmed and read records over all clients. They show a symptom without
+    /// naming a client.
     public static List<DiagnosisCount> ofRecords(Snapshot snapshot) {
         long sent = 0;
         long confirmed = 0;
@@ -41,7 +42,7 @@ public record DiagnosisCount(String name, long count, boolean isWrong, String me
         return counts;
     }
 
-    /// The metrics that count something. Rates say little about a cluster at rest.
+    /// The metrics without a unit, which are counts. Rates say little about an idle cluster.
     public static List<DiagnosisCount> ofMetrics(Snapshot snapshot) {
         return snapshot.diagnostics().metrics().now().stream()
                 .filter(each -> each.unit().isEmpty() && each.value() >= 0)
@@ -52,13 +53,13 @@ public record DiagnosisCount(String name, long count, boolean isWrong, String me
     private static DiagnosisCount of(Metric metric) {
         boolean isWrong =
                 metric.severity() == Severity.BAD || metric.severity() == Severity.WARNING;
-        // A cluster at rest has no lag.
+        // An idle cluster should have no lag, so any lag is a symptom.
         boolean lags = metric.mbean().endsWith("records-lag-max") && metric.value() > 0;
         return new DiagnosisCount(
                 metric.name(), Math.round(metric.value()), isWrong || lags, say(metric.says()));
     }
 
-    /// The number, with a sign if it is a symptom.
+    /// The number, with `!` before it if it is a symptom.
     public String text() {
         return (isWrong ? "! " : "") + count;
     }

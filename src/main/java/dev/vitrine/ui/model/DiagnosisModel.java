@@ -9,7 +9,8 @@ import javafx.beans.value.ObservableValue;
 
 import org.jspecify.annotations.Nullable;
 
-/// What only a diagnosis shows, and what it hides.
+/// The view model of a diagnosis lesson. It tells the window whether to hide the cause from the
+/// student.
 public final class DiagnosisModel {
     private final ObservableValue<@Nullable Lesson> lesson;
     private final BooleanProperty hidden = new SimpleBooleanProperty(this, "hidden");
@@ -19,13 +20,13 @@ public final class DiagnosisModel {
         lesson.addListener((of, before, now) -> hidden.set(false));
     }
 
-    /// Null for other lessons.
+    /// The diagnosis of the current lesson; null if the lesson is no diagnosis.
     public @Nullable Diagnosis played() {
         Lesson now = lesson.getValue();
         return now == null ? null : now.diagnosis();
     }
 
-    /// Whether the window must show nothing that tells the cause.
+    /// Whether the window must hide everything that reveals the cause.
     public BooleanProperty hiddenProperty() {
         return hidden;
     }

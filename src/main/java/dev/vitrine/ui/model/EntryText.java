@@ -11,11 +11,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// The words for an entry of the glossary, the same in the window, on pages and on paper.
+/// Formats a glossary entry as text, for the window, web pages and hand-outs alike.
 public final class EntryText {
     private EntryText() {}
 
-    /// All of it as plain paragraphs.
+    /// The whole entry as plain paragraphs.
     public static List<String> paragraphs(GlossaryEntry entry) {
         List<String> all = new ArrayList<>(List.of(entry.meaning(), otherNames(entry)));
         all.addAll(entry.more());
@@ -23,14 +23,15 @@ public final class EntryText {
         return all.stream().filter(each -> !each.isEmpty()).toList();
     }
 
-    /// Empty if it has none.
+    /// The line "Also called: …"; empty if the entry has no other names.
     public static String otherNames(GlossaryEntry entry) {
         return entry.otherNames().isEmpty()
                 ? ""
                 : say("Also called: %s", String.join(", ", entry.otherNames()));
     }
 
-    /// Its settings with their defaults, by headings that say who has them.
+    /// The entry's settings with their defaults, grouped under a heading for each owner, such as
+    /// the producer or the topic.
     public static Map<String, List<String>> settings(GlossaryEntry entry) {
         Map<String, List<String>> settings = new LinkedHashMap<>();
         for (Setting each : entry.settings()) {

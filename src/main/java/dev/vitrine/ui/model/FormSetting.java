@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// A setting of Kafka that lessons speak of, and that a form offers by its name.
+/// A Kafka setting that lessons mention, and that a form offers by its name.
 ///
-/// @param choices its values, the default first; empty if the user types the value
+/// @param choices the possible values, the default first; empty if the user types the value
 public record FormSetting(String name, List<String> choices) {
     public static final String IDEMPOTENCE = "enable.idempotence";
     public static final String BATCH_SIZE = "batch.size";
@@ -48,15 +48,15 @@ public record FormSetting(String name, List<String> choices) {
         return new FormSetting(name, List.of(choices));
     }
 
-    /// The values of the offered settings among all those of a client.
+    /// Filters a client's settings down to the offered ones.
     static Map<String, String> among(List<FormSetting> offered, Map<String, String> all) {
         Map<String, String> values = new TreeMap<>(all);
         values.keySet().retainAll(offered.stream().map(FormSetting::name).toList());
         return values;
     }
 
-    /// The error of the first value that is no number although it must be one. Kafka checks the
-    /// ranges.
+    /// The error message for the first numeric setting whose value is not a whole number. Kafka
+    /// validates the ranges.
     static Optional<String> rejection(List<FormSetting> offered, Map<String, String> values) {
         return offered.stream()
                 .filter(each -> each.choices.isEmpty() && !each.name.equals(INSTANCE_ID))

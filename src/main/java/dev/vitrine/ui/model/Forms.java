@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// The values of the forms that add something, with defaults and checks. A check returns an error
-/// message.
+/// The values of the forms that add a topic, a producer or a consumer, with defaults and
+/// validation. Each `rejection` method returns an error message, or empty for valid values.
 public final class Forms {
     private Forms() {}
 
@@ -34,7 +34,7 @@ public final class Forms {
     private static final List<String> PRODUCER_NAMES = List.of("checkout", "web-clicks", "mobile");
     private static final List<String> GROUP_NAMES = List.of("billing", "shipping", "analytics");
 
-    /// The contents of a new producer's records. A cell without a key shows them.
+    /// The values of a new producer's records. The cell of a record without a key shows its value.
     private static final List<String> VALUES =
             List.of("pizza", "soup", "salad", "rice", "cake", "tea", "fish");
 
@@ -102,7 +102,7 @@ public final class Forms {
 
     /// The values for a new or a running producer.
     ///
-    /// @param keys of its records in turn, separated by commas; empty for none
+    /// @param keys the keys that the records get in turn, separated by commas; empty for none
     /// @param recordBytes minimum size of a value; 0 for the smallest possible
     /// @param transactionalId empty for a producer without transactions
     /// @param settings values for [FormSetting#OF_PRODUCER]
@@ -206,7 +206,7 @@ public final class Forms {
                             name, topic, -1, "all", true, List.of(), VALUES, 0, 0, Map.of()));
         }
 
-        /// Changes a plan to these values.
+        /// A copy of `base` with the values of this form.
         public ProducerPlan plan(ProducerPlan base) {
             ProducerPlan plan =
                     new ProducerPlan(
@@ -238,7 +238,7 @@ public final class Forms {
         }
     }
 
-    /// The value for a setting that Kafka or the lesson chooses.
+    /// The choice that leaves a setting to Kafka or to the lesson.
     public static final String DEFAULT = "default";
 
     public static final List<String> PROTOCOLS =
@@ -251,7 +251,7 @@ public final class Forms {
 
     private static final String PROTOCOL = "group.protocol";
 
-    /// The setting with one of [#ISOLATIONS].
+    /// The name of the setting whose values are [#ISOLATIONS].
     public static final String ISOLATION = "isolation.level";
 
     /// The values for a new or a running consumer.
@@ -287,7 +287,8 @@ public final class Forms {
                     Map.of());
         }
 
-        /// One more member for the newest group of the newest topic, or the first of a new group.
+        /// Suggests another member for the newest group that reads the newest topic, or else the
+        /// first member of a new group.
         public static Consumer suggested(Snapshot snapshot) {
             String topic = newestTopic(snapshot);
             Snapshot.GroupView known =
@@ -376,7 +377,7 @@ public final class Forms {
             return FormSetting.rejection(FormSetting.OF_CONSUMER, settings);
         }
 
-        /// Changes a plan to these values.
+        /// A copy of `base` with the values of this form.
         public ConsumerPlan plan(ConsumerPlan base) {
             ConsumerPlan plan =
                     base.with(ConsumerPlan.Share.NO)
@@ -437,7 +438,8 @@ public final class Forms {
         return snapshot.nodes().stream().filter(node -> node.broker() && node.isUp()).count();
     }
 
-    /// The one that was just made is the one that a new client is meant for.
+    /// The name of the newest topic that is not internal; empty for none. A new client is usually
+    /// meant for that topic.
     private static String newestTopic(Snapshot snapshot) {
         return snapshot.topics().stream()
                 .filter(topic -> !topic.internal())

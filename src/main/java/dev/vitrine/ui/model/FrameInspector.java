@@ -20,7 +20,7 @@ import java.util.List;
 
 /// Describes a held or delayed frame.
 ///
-/// @param faults the active ones
+/// @param faults the active faults
 record FrameInspector(Snapshot snapshot, long nowMs, List<Fault> faults) {
     @Nullable Inspection of(long number) {
         Held frame = snapshot.traffic().frame(number);
@@ -116,8 +116,8 @@ record FrameInspector(Snapshot snapshot, long nowMs, List<Fault> faults) {
                 frame.toController());
     }
 
-    /// A new client has no name until its first request is read. If that request is held, the
-    /// client matches the name in the fault.
+    /// Returns `wanted` for a client without a name, so that the client matches the fault. A new
+    /// client has no name until its first request is read, and that request may be held.
     private static LinkEnd named(LinkEnd end, LinkEnd wanted, Held frame) {
         return end.isClient() && frame.client().isEmpty() && wanted.isClient() ? wanted : end;
     }

@@ -6,7 +6,7 @@ import dev.vitrine.model.projection.snapshot.Incident;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.shapes.NumberFormats;
 
-/// Describes a problem in a few words: `kitchen: 5 rebalances in 30 s`.
+/// Describes an incident in a short label: `kitchen: 5 rebalances in 30 s`.
 public final class IncidentText {
     /// A longer group name ends in an ellipsis.
     private static final int NAME_CHARS_MAX = 24;

@@ -12,10 +12,10 @@ import java.util.List;
 /// The details of one item, for the inspector.
 ///
 /// @param kind `partition`, `broker` …
-/// @param partition whose logs are drawn; null for other items
-/// @param tables in order
-/// @param findings conflicting settings
-/// @param account the lines of a client
+/// @param partition the partition whose logs are drawn; null for other items
+/// @param tables in the order in which they are shown
+/// @param findings warnings about conflicting settings
+/// @param account the lines of a client's account; empty for other items
 public record Inspection(
         String kind,
         String title,
@@ -49,13 +49,17 @@ public record Inspection(
         return new Inspection(kind, title, allDetails, partition, allTables, findings, account);
     }
 
-    /// Maximum rows of a table. The others are only counted.
+    /// The maximum number of rows in a table. Further rows are only counted.
     public static final int ROWS_MAX = 24;
 
-    /// @param columns names; those that start with `#` have numbers and are aligned to the right
+    /// A table in the inspector.
+    ///
+    /// @param columns the column names; a leading `#` marks a column of numbers, which is aligned
+    ///   to the right
     /// @param rows one cell per column, at most [#ROWS_MAX] rows
     /// @param more the number of hidden rows
-    /// @param subjects what a click on the first cell of each row selects; empty for nothing
+    /// @param subjects for each row, the subject that a click on its first cell selects; empty if
+    ///   the rows cannot be clicked
     public record Table(
             String heading,
             List<String> columns,

@@ -40,7 +40,7 @@ import java.util.stream.Collectors;
 /// Describes the selected item with the data of a snapshot.
 ///
 /// @param brokerSettings the brokers' settings at the start, by Kafka's names
-/// @param faults the active lasting ones
+/// @param faults the active lasting faults
 record Inspector(
         Snapshot snapshot, long nowMs, Map<String, String> brokerSettings, List<Fault> faults) {
 
@@ -85,7 +85,8 @@ record Inspector(
                                         : List.of());
     }
 
-    /// A request has its own view. The inspector shows its partition, or else its sender.
+    /// Describes the partition of a request, or else its sender. The request itself has its own
+    /// view.
     private @Nullable Inspection message(long seq) {
         Message message = snapshot.message(seq);
         if (message == null) {
@@ -209,7 +210,7 @@ record Inspector(
                 .toList();
     }
 
-    /// The client id. The member id is only in the stage's tooltip.
+    /// The member's client id, or its member id if the client id is empty.
     static String nameOf(MemberView member) {
         return member.clientId().isEmpty() ? member.memberId() : member.clientId();
     }
@@ -220,7 +221,8 @@ record Inspector(
                 : assignment.stream().map(String::valueOf).collect(Collectors.joining(", "));
     }
 
-    /// The member, whose buttons act on it alone, and below it its group.
+    /// Describes a member, followed by the details of its group. If the member is gone, describes
+    /// only the group.
     private @Nullable Inspection member(String group, String memberId) {
         Inspection whole = group(group);
         GroupView view = snapshot.group(group);

@@ -2,7 +2,8 @@ package dev.vitrine.ui.model;
 
 import dev.vitrine.support.failure.UserFacingException;
 
-/// A field does not take the typed text. The message is a sentence that says what it takes.
+/// Thrown when a field rejects the typed text. The message is a sentence that says which input is
+/// valid.
 public final class InvalidInput extends UserFacingException {
     private static final long serialVersionUID = 1;
 

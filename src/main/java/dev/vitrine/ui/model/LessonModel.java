@@ -37,7 +37,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/// What the window shows of a lesson. The player's events change it.
+/// The view model of the current lesson. The events of the lesson's player update it.
 ///
 /// ```text
 /// IDLE ─start→ RUNNING ─→ FINISHED
@@ -53,7 +53,7 @@ public final class LessonModel {
         FAILED
     }
 
-    /// What the lesson waits for, and so what its main button does.
+    /// The input that the lesson waits for. It determines the action of the main button.
     public enum Prompt {
         /// The lesson acts or waits for the cluster.
         NONE,
@@ -61,7 +61,7 @@ public final class LessonModel {
         SHOW,
         /// The student acts on the stage; the button does it instead.
         TURN,
-        /// Something is missing for the next step; the button brings it about.
+        /// A precondition of the next step is missing; the button restores it.
         REPAIR,
         /// The student has seen the result.
         CONTINUE
@@ -72,12 +72,12 @@ public final class LessonModel {
     /// @param steps how many steps it has
     public record Chapter(String title, Progress progress, int steps) {}
 
-    /// The first screen: a running cluster, and the way to the lessons.
+    /// The content of the first screen, which shows a running cluster and leads to the lessons.
     ///
     /// @param isFirst whether the user is here for the first time
     /// @param next the title of the next lesson; empty while the list is being read
-    /// @param minutes how long it takes; 0 if it does not say
-    /// @param lessons how many there are
+    /// @param minutes the duration of the next lesson; 0 if unknown
+    /// @param lessons the number of lessons
     public record Welcome(boolean isFirst, String next, int minutes, int lessons) {}
 
     public enum Progress {
@@ -88,12 +88,13 @@ public final class LessonModel {
 
     /// A fact that the lesson checks.
     ///
-    /// @param found the value that was found, or how long it took; empty before
+    /// @param found the value that was found, or how long the fact took to hold; empty until it is
+    ///   checked
     public record Check(String text, Verdict verdict, String found) {}
 
     public enum Verdict {
         OPEN,
-        /// It holds now, but only the end of the step counts.
+        /// The fact holds now, but only the end of the step counts.
         SO_FAR,
         HOLDS,
         FAILS
@@ -212,10 +213,10 @@ public final class LessonModel {
         chapter.set(index < chapters.size() ? index + 1 : 0);
     }
 
-    /// A step begins.
+    /// Resets the state of the step for a new step.
     ///
-    /// @param words its narration
-    /// @param facts checked in this step
+    /// @param words the step's narration
+    /// @param facts the facts that this step checks
     public void enterStep(String words, List<String> facts) {
         references.clear();
         narration.set(words);
@@ -251,8 +252,8 @@ public final class LessonModel {
         return code;
     }
 
-    /// The references that the stage is drawn for: those of the step, and of the code that is
-    /// shown.
+    /// The references that the stage draws: the step's, those of the shown code, and the evidence
+    /// for a puzzle's verdict.
     public List<Reference> stageReferences() {
         return Stream.of(
                         references.allProperty().get(),
@@ -262,7 +263,7 @@ public final class LessonModel {
                 .toList();
     }
 
-    /// What the picture calls the clients and groups.
+    /// The display names of the clients and groups.
     public ShownNames names() {
         Lesson now = lesson.get();
         return now == null ? ShownNames.NONE : now.names();
@@ -299,7 +300,8 @@ public final class LessonModel {
         return Stream.of(first, second).flatMap(text -> references.in(text).stream()).toList();
     }
 
-    /// Asks a question: the student, or in a lecture the class.
+    /// Shows a question to the student. In a lecture, the question gets the votes that the class
+    /// has already given in this step.
     public void ask(ShownQuestion asked) {
         question.set(lecture.get() ? asked.with(votesSoFar()) : asked);
     }
@@ -312,12 +314,13 @@ public final class LessonModel {
         return List.of(chapter.get(), step.get());
     }
 
-    /// The next questions begin without votes, also those that were asked before.
+    /// Clears all votes, so that even a repeated question begins without votes.
     public void forgetVotes() {
         votesByStep.clear();
     }
 
-    /// Selects an answer. In a lecture this is one more vote for it, unless it is a number.
+    /// Selects an answer. In a lecture, adds a vote for the answer instead, unless the question
+    /// asks for a number.
     public void choose(long answer) {
         ShownQuestion asked = question.get();
         if (lecture.get() && (asked == null || !asked.choices().isEmpty())) {
@@ -353,7 +356,8 @@ public final class LessonModel {
         return lecture.get() && asked != null && asked.votes() != null && !asked.waits();
     }
 
-    /// Does nothing unless a class votes.
+    /// Applies a change to the votes on the waiting question. Does nothing unless a class is
+    /// voting.
     public void changeVotes(UnaryOperator<Votes> change) {
         ShownQuestion asked = question.get();
         if (asked != null && asked.waits() && asked.votes() != null) {
@@ -363,7 +367,8 @@ public final class LessonModel {
         }
     }
 
-    /// Starts or ends a lecture. A question that waits is then asked the class, or one student.
+    /// Starts or ends a lecture. A waiting question switches between the votes of a class and the
+    /// answer of one student.
     public void setLecture(boolean isLecture) {
         lecture.set(isLecture);
         ShownQuestion asked = question.get();
@@ -394,7 +399,7 @@ public final class LessonModel {
         checks.add(check);
     }
 
-    /// A fact that is still open holds now, or no longer does.
+    /// Shows the provisional result of a fact that is still open.
     public void preview(String fact, boolean holds) {
         for (int i = 0; i < checks.size(); i++) {
             Check check = checks.get(i);
@@ -405,8 +410,9 @@ public final class LessonModel {
         }
     }
 
-    /// Offers what follows the last step of a finished lesson.
+    /// Shows the end of a finished lesson, with the controls to try and the code examples.
     ///
+    /// @param words the closing narration
     /// @param last null if the student has seen no step
     public void enterEnd(String words, Lesson.@Nullable Step last, CodePage programs) {
         List<Reference> signs =
@@ -414,7 +420,8 @@ public final class LessonModel {
                         .filter(each -> each.sign() != Sign.PIN)
                         .toList();
         enterStep(words, List.of());
-        // The last page keeps the last picture. Nobody checks the fact of a pin any more.
+        // The last page keeps the signs of the last step. Pins are dropped, because their facts are
+        // no longer checked.
         references.allProperty().set(signs);
         if (last != null) {
             trial.offer(last);
@@ -429,7 +436,9 @@ public final class LessonModel {
         phase.set(Phase.FINISHED);
     }
 
-    /// @param why one sentence
+    /// Ends the lesson with an error.
+    ///
+    /// @param why the reason in one sentence, which replaces the narration
     public void fail(String why) {
         narration.set(why);
         explanation.set("");
@@ -441,7 +450,7 @@ public final class LessonModel {
         phase.set(Phase.FAILED);
     }
 
-    /// Shows no lesson, puzzle, challenge or first screen.
+    /// Leaves the current lesson, puzzle, challenge or first screen.
     public void leave() {
         phase.set(Phase.IDLE);
         reset("", List.of(), null);
@@ -451,12 +460,10 @@ public final class LessonModel {
         welcome.set(null);
     }
 
-    /// What only a puzzle shows.
     public PuzzleModel puzzle() {
         return puzzle;
     }
 
-    /// What only a challenge shows.
     public ChallengeModel challenge() {
         return challenge;
     }
@@ -466,7 +473,7 @@ public final class LessonModel {
         return language;
     }
 
-    /// The terms in the lesson's language.
+    /// The glossary in the lesson's language.
     public ObjectProperty<Glossary> glossaryProperty() {
         return glossary;
     }
@@ -479,12 +486,12 @@ public final class LessonModel {
         return title;
     }
 
-    /// One or two sentences.
+    /// The text of the current step: one or two sentences.
     public StringProperty narrationProperty() {
         return narration;
     }
 
-    /// The explanation after the facts.
+    /// The explanation that is shown after the step's facts are checked.
     public StringProperty explanationProperty() {
         return explanation;
     }
@@ -504,12 +511,12 @@ public final class LessonModel {
         return held;
     }
 
-    /// What the lesson's main button does now.
+    /// The input that the lesson waits for, which determines the action of the main button.
     public ObjectProperty<Prompt> promptProperty() {
         return prompt;
     }
 
-    /// What the student should do on the stage; null when it is not the student's turn.
+    /// The task that the student should do on the stage; null when it is not the student's turn.
     public ObjectProperty<@Nullable Turn> turnProperty() {
         return turn;
     }
@@ -519,12 +526,12 @@ public final class LessonModel {
         return welcome;
     }
 
-    /// What happened last in this step, and why, as a sentence; empty for nothing.
+    /// The sentence on the latest event of this step and its cause; empty for none.
     public StringProperty causeProperty() {
         return cause;
     }
 
-    /// What is missing for the next step, as a sentence; empty for nothing.
+    /// The sentence on the missing precondition of the next step; empty for none.
     public StringProperty missingProperty() {
         return missing;
     }
@@ -544,7 +551,7 @@ public final class LessonModel {
         return terms;
     }
 
-    /// What the student has answered before in the steps that this run skips.
+    /// The student's earlier answers in the steps that this run skips.
     public List<AnswerSheet.Entry> earlierAnswers() {
         return earlierAnswers;
     }
@@ -553,7 +560,7 @@ public final class LessonModel {
         earlierAnswers = List.copyOf(answers);
     }
 
-    /// What the student has achieved; null before the end.
+    /// The student's results; null before the end of the lesson.
     public ObjectProperty<@Nullable Ending> endingProperty() {
         return ending;
     }
@@ -586,7 +593,7 @@ public final class LessonModel {
         return lesson;
     }
 
-    /// What only the speaker of a lecture reads in this step; may be empty.
+    /// The speaker's notes for this step in a lecture; may be empty.
     public StringProperty notesProperty() {
         return notes;
     }

@@ -6,8 +6,8 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/// The limits of what the window and its clients store, for the about page. `limits.txt` has the
-/// texts, the code has the numbers.
+/// The size limits of the data that the window and its clients store, for the about page.
+/// `limits.txt` has the texts, and names the constants that have the numbers.
 public final class Limits {
     /// The Kafka release that Vitrine follows.
     public static final String KAFKA_VERSION = "4.4";
@@ -17,10 +17,10 @@ public final class Limits {
 
     private Limits() {}
 
-    /// @param constant without the root package:
+    /// @param constant the constant's qualified name without the root package:
     ///   `model.projection.snapshot.SnapshotLimits.ACTIVITY_MAX`
-    /// @param of what is limited
-    /// @param beyond what happens at the limit
+    /// @param of describes the limited items
+    /// @param beyond describes the behaviour at the limit
     public record Limit(String constant, long most, String of, String beyond) {}
 
     public static List<Limit> all() {

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// Checks and suggests names of topics, clients and groups.
+/// Validates and suggests names of topics, clients and groups.
 final class Naming {
     private Naming() {}
 
@@ -24,7 +24,7 @@ final class Naming {
 
     /// The error for the name of a topic or a group, if any.
     ///
-    /// @param kind of the thing with this name
+    /// @param kind `topic` or `group`, for the error message
     static Optional<String> rejection(String kind, String name) {
         boolean legal =
                 !name.isEmpty()
@@ -50,7 +50,8 @@ final class Naming {
                 || c == '_';
     }
 
-    /// The first free name; then `stem-4`, `stem-5` and so on.
+    /// The first of `names` that is not taken. If all are taken, a numbered name: after three names
+    /// `stem-4`, `stem-5` and so on.
     static String free(List<String> names, String stem, Predicate<String> taken) {
         for (String name : names) {
             if (!taken.test(name)) {

@@ -5,11 +5,11 @@ import dev.vitrine.model.projection.news.Headline;
 import dev.vitrine.model.projection.news.News;
 import dev.vitrine.model.projection.snapshot.ChangeEffect;
 
-/// The lesson that teaches what a sentence tells.
+/// Finds the lesson that explains the finding or the news in the sentence below the stage.
 public final class NewsLessons {
     private NewsLessons() {}
 
-    /// Empty for none.
+    /// The id of the lesson; empty for none.
     public static String idFor(Headline headline) {
         Finding finding = headline.finding();
         News news = headline.news();

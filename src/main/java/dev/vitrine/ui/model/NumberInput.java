@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Reads the number that a user has typed into a field. It takes a point or a comma before the
-/// decimals, spaces between thousands, and the units that fit. It never rounds.
+/// Parses and validates the number that a user has typed into a field. Accepts a decimal point or
+/// comma, spaces between thousands, and suitable units. It never rounds.
 public record NumberInput(Unit unit, long min, long max) {
     private static final Pattern NUMBER =
             Pattern.compile("([-+]?(?:\\d{1,3}(?:\\h\\d{3})+|\\d*)(?:[.,]\\d+)?)\\h*(\\D*)");
@@ -20,7 +20,7 @@ public record NumberInput(Unit unit, long min, long max) {
 
     private static final int CHARS_MAX = 40;
 
-    /// What a number without a unit means.
+    /// The unit of a field. It applies when the user types no unit.
     public enum Unit {
         COUNT(0, Map.of()),
         PER_SECOND(CHARS_MAX, Map.of("/s", 1.0)),
@@ -35,7 +35,7 @@ public record NumberInput(Unit unit, long min, long max) {
 
         private final int decimalsMax;
 
-        /// By the typed unit, in lower case.
+        /// The conversion factor for each unit that the user can type, in lower case.
         @SuppressWarnings("ImmutableEnumChecker") // The maps are those of Map.of.
         private final Map<String, Double> factors;
 
@@ -68,8 +68,9 @@ public record NumberInput(Unit unit, long min, long max) {
         return new NumberInput(Unit.COUNT, min, max);
     }
 
-    /// The typed value of a setting as Kafka takes it, such as `2000` for `2 s`. The name tells the
-    /// unit. Any other text stays as it is, so that the setting's own check explains it.
+    /// Converts the typed value of a setting to Kafka's format, such as `2000` for `2 s`. The
+    /// setting's name determines the unit. Any other text is only stripped, so that the setting's
+    /// own validation reports it.
     public static String ofSetting(String name, String typed) {
         Optional<Unit> unit =
                 switch (name.substring(name.lastIndexOf('.') + 1)) {
@@ -84,7 +85,8 @@ public record NumberInput(Unit unit, long min, long max) {
                 .orElse(typed.strip());
     }
 
-    /// A number as a field shows it. A fourth decimal tells `1.2340` from a number of thousands.
+    /// Formats a number for a field. Appends a fourth decimal, as in `1.2340`, if three decimals
+    /// could be read as thousands.
     public static String text(BigDecimal number) {
         String text = say("%s", number);
         return isAmbiguous(text) ? text + "0" : text;
@@ -106,7 +108,7 @@ public record NumberInput(Unit unit, long min, long max) {
         return parse(typed).orElseThrow(() -> new InvalidInput(explanation(typed)));
     }
 
-    /// What to enter in place of a text that it does not take.
+    /// The error message for a rejected text. It says which input is valid.
     public String explanation(String typed) {
         if (isAmbiguous(typed)) {
             return say(

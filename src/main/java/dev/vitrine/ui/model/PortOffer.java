@@ -1,6 +1,6 @@
 package dev.vitrine.ui.model;
 
-/// What the top bar offers beside the brokers' address.
+/// The other ports and listeners that the top bar offers beside the brokers' address.
 ///
 /// @param kafkaPort whether the user can change to `localhost:9092`
 /// @param defaultPort whether the user can change back to Vitrine's own port

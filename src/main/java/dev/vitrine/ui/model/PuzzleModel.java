@@ -28,11 +28,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// What the lesson view shows of a puzzle. In the second half, [ChallengeModel] has the settings
-/// and the test.
+/// The view model of a puzzle. In the second half, [ChallengeModel] has the settings and the test.
 public final class PuzzleModel {
-    /// Events that were under way at a verdict belong to it. In the cluster's time, like the next
-    /// three.
+    /// How long snapshots still count after a verdict, because events were under way. All durations
+    /// in this class are in the cluster's time.
     private static final long AFTER_VERDICT_MS = 1_000;
 
     private static final long REPLAY_MS_MIN = 3_000;
@@ -77,7 +76,7 @@ public final class PuzzleModel {
         state.subscribe(this::judge);
     }
 
-    /// The first half begins. The same puzzle keeps its hint.
+    /// Begins the first half. If the puzzle is the same as before, it keeps its hint.
     public void begin(Lesson next) {
         if (!next.id().equals(lastId)) {
             hint.set(0);
@@ -95,7 +94,7 @@ public final class PuzzleModel {
         judge();
     }
 
-    /// Either half; empty while the window shows no puzzle.
+    /// The puzzle, in either half; empty while the window shows no puzzle.
     public Optional<Puzzle> puzzle() {
         return Optional.ofNullable(lesson.get()).map(Lesson::puzzle);
     }
@@ -128,18 +127,19 @@ public final class PuzzleModel {
         return isWon() || (isShown() && challenge.hasFailedFact());
     }
 
-    /// Call it before a verdict.
+    /// Stores the state at which the cluster stopped. Call it before a verdict.
     ///
     /// @param atMs when the cluster's time stopped
-    /// @param atLastMove the counts of records read begin in this state
-    /// @param recordsOutOfSequence the records that were read after a newer record with their key
+    /// @param atLastMove the snapshot from which read records are counted
+    /// @param recordsOutOfSequence the number of records that were read after a newer record with
+    ///   their key
     public void setStopped(long atMs, Snapshot atLastMove, long recordsOutOfSequence) {
         countedFrom = atLastMove;
         stoppedAtMs = atMs;
         outOfSequence = recordsOutOfSequence;
     }
 
-    /// Keeps the counts of the win, because the test plays the same moves.
+    /// Stores the record counts at the win, for comparison with a test that plays the same moves.
     public void keepCounts() {
         atWin = counts().orElse(null);
     }
@@ -148,12 +148,12 @@ public final class PuzzleModel {
         return puzzle().map(it -> PuzzleCounts.of(it, countedFrom, cluster.get(), outOfSequence));
     }
 
-    /// The counts of the test beside those of the win.
+    /// The text that compares the record counts of the test with the counts at the win.
     public String comparison() {
         return counts().map(now -> now.comparedWith(atWin)).orElse("");
     }
 
-    /// The records that producers have given up in this run.
+    /// The number of records that producers have given up in this run.
     public long failedRecords() {
         return counts().map(it -> it.count(PuzzleCounts.Count.FAILED)).orElse(0L);
     }
@@ -175,8 +175,8 @@ public final class PuzzleModel {
         return Math.max(fromMs - LEAD_MS, stoppedAtMs - REPLAY_MS_MAX);
     }
 
-    /// The cluster has a new state. After a verdict it goes on only in the window with all panels,
-    /// and that changes nothing here.
+    /// Takes a new snapshot of the cluster. Ignores snapshots from well after a verdict, because
+    /// the cluster then continues only in the window with all panels.
     public void observe(Snapshot now) {
         if (isShown() && (!hasVerdict() || now.atMs() - AFTER_VERDICT_MS <= stoppedAtMs)) {
             cluster.set(now);
@@ -233,7 +233,7 @@ public final class PuzzleModel {
         return isPreventing() ? challenge.hintProperty() : hint;
     }
 
-    /// All that changes its texts, apart from the state of the cluster.
+    /// The observables on which the puzzle's texts depend, apart from the state of the cluster.
     public List<Observable> changes() {
         return List.of(
                 lesson,
@@ -255,7 +255,7 @@ public final class PuzzleModel {
         return state;
     }
 
-    /// Whether the student waits for the moves of the second half.
+    /// Whether the student waits for the search that prepares the second half.
     public BooleanProperty searchingProperty() {
         return searching;
     }

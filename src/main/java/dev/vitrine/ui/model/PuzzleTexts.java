@@ -13,14 +13,14 @@ import org.jspecify.annotations.Nullable;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/// The three lines below the stage of a puzzle.
+/// The three lines of text below the stage of a puzzle.
 ///
-/// @param status how the puzzle stands
+/// @param status the progress, such as the number of moves left
 /// @param sentence the goal, or the verdict
-/// @param more may be empty
-/// @param trouble what the sentence says; null if it says something else
+/// @param more details or a hint; may be empty
+/// @param trouble the trouble that the sentence describes; null if it describes none
 public record PuzzleTexts(String status, String sentence, String more, @Nullable Trouble trouble) {
-    /// @param lesson the half that is shown
+    /// @param lesson the lesson of the half that is shown
     public static PuzzleTexts of(Lesson lesson, PuzzleModel model, ChallengeModel test) {
         return model.isPreventing()
                 ? preventing(lesson, model, test)
@@ -70,13 +70,15 @@ public record PuzzleTexts(String status, String sentence, String more, @Nullable
                         : "✓ " + say("Goal reached. Time has stopped.");
         String success = new PuzzleLessons(lesson).puzzle().success(state.ending());
         PuzzleTexts texts = harm(status, success, "", model);
-        // An ending explains this way in words that the student knows.
+        // The puzzle's own ending explains this solution in terms that the student knows.
         return state.ending() == Puzzle.NO_ENDING || texts.trouble == null
                 ? texts
                 : new PuzzleTexts(status, texts.sentence, success, texts.trouble);
     }
 
-    /// @param otherwise the puzzle's own words, for a harm that no trouble says
+    /// The texts for a verdict about a harm.
+    ///
+    /// @param otherwise the puzzle's own sentence, used if the verdict has no trouble with a cause
     private static PuzzleTexts harm(
             String status, String otherwise, String hint, PuzzleModel model) {
         Trouble trouble = model.verdictProperty().get().trouble();

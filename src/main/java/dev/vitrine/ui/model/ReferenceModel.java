@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// What the texts and the commands of a step refer to. It connects the strip of text with the
-/// stage.
+/// The references in a step's texts, and the outputs of its commands. The strip and the stage share
+/// this model, so that both highlight the same reference.
 public final class ReferenceModel {
     private final ObjectProperty<List<Reference>> all =
             new SimpleObjectProperty<>(this, "all", List.of());
@@ -27,7 +27,7 @@ public final class ReferenceModel {
     private final ObjectProperty<@Nullable OutputValue> pointed =
             new SimpleObjectProperty<>(this, "pointed");
 
-    /// The commands that the step shows.
+    /// The outputs of the commands that the step shows.
     public ObjectProperty<List<CommandOutput>> outputsProperty() {
         return outputs;
     }
@@ -36,27 +36,27 @@ public final class ReferenceModel {
         outputs.set(Stream.concat(outputs.get().stream(), Stream.of(output)).toList());
     }
 
-    /// The value in their output that the student points at; null for none.
+    /// The value in a command's output that the student points at; null for none.
     public ObjectProperty<@Nullable OutputValue> pointedProperty() {
         return pointed;
     }
 
-    /// Those of all texts of the step.
+    /// The references of all texts of the step.
     public ObjectProperty<List<Reference>> allProperty() {
         return all;
     }
 
-    /// The colours that the stage has for them.
+    /// The colour of each reference on the stage.
     public ObjectProperty<Map<Reference, Colour>> coloursProperty() {
         return colours;
     }
 
-    /// The one that the mouse is on, in the text or on the stage; null for none.
+    /// The reference under the mouse, in the text or on the stage; null for none.
     public ObjectProperty<@Nullable Reference> litProperty() {
         return lit;
     }
 
-    /// Those of one text.
+    /// The references in this text.
     public List<Reference> in(String text) {
         return all.get().stream().filter(each -> each.text().equals(text)).toList();
     }

@@ -5,7 +5,7 @@ import javafx.beans.property.DoubleProperty;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleDoubleProperty;
 
-/// What *Back*, *Show that again* and its slider show.
+/// The view model of *Back*, *Show that again* and its slider.
 public final class ReviewModel {
     private final BooleanProperty earlier = new SimpleBooleanProperty(this, "earlier");
     private final BooleanProperty replayable = new SimpleBooleanProperty(this, "replayable");

@@ -22,17 +22,17 @@ public enum ScoreCount {
         };
     }
 
-    /// Whether it is zero while all is well.
+    /// Whether a count above zero means a problem.
     public boolean isTrouble() {
         return this == LOST || this == READ_TWICE;
     }
 
-    /// `132 sent`
+    /// The count with its label: `132 sent`.
     public String text(Score score) {
         return with(NumberFormats.grouped(in(score)));
     }
 
-    /// `sent`
+    /// The label without the count: `sent`.
     public String word() {
         return with("").strip();
     }

@@ -14,9 +14,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The settings of a lesson that the window offers to vary, and the check of what the user enters.
+/// Lists the settings of a lesson that the user can vary, and validates the values that the user
+/// enters.
 ///
-/// @param valuesMax at least two
+/// @param valuesMax the maximum number of values to compare; at least two
 public record SettingOffer(Lesson lesson, int valuesMax) {
     private record Suggestion(Owner owner, String setting, String values) {}
 
@@ -36,7 +37,7 @@ public record SettingOffer(Lesson lesson, int valuesMax) {
                     new Suggestion(Owner.BROKERS, "replica.lag.time.max.ms", "3000,30000"),
                     new Suggestion(Owner.BROKERS, "auto.leader.rebalance.enable", "true,false"));
 
-    /// Those that the lesson measures come first.
+    /// The owners of settings in the lesson. Owners that the lesson measures come first.
     public List<Holder> holders() {
         return new LessonSettings(lesson)
                 .holders().stream()
@@ -49,7 +50,7 @@ public record SettingOffer(Lesson lesson, int valuesMax) {
                 .anyMatch(each -> each.value().expression().names(holder.name()));
     }
 
-    /// `Producer shop`
+    /// The holder's label, such as `Producer shop`.
     public static String nameOf(Holder holder) {
         return switch (holder.owner()) {
             case PRODUCER -> say("Producer %s", holder.name());
@@ -75,7 +76,7 @@ public record SettingOffer(Lesson lesson, int valuesMax) {
                 .toList();
     }
 
-    /// Values that are worth a try, as the user would type them. Empty for most settings.
+    /// Suggested values, separated by commas as the user would type them. Empty for most settings.
     public String values(Holder holder, String setting) {
         return suggestions(holder)
                 .filter(each -> each.setting.equals(setting))
@@ -90,9 +91,10 @@ public record SettingOffer(Lesson lesson, int valuesMax) {
         return SUGGESTIONS.stream().filter(each -> each.owner == holder.owner());
     }
 
-    /// The entered setting with its values.
+    /// Parses and validates the entered setting and its comma-separated values.
     ///
-    /// @throws WorkloadException with a text for the window if they cannot be compared
+    /// @throws WorkloadException with a text for the window, if the setting is unknown or the
+    ///   values cannot be compared
     public ChangeableSetting read(Holder holder, String setting, String list) {
         if (!settings(holder).contains(setting)) {
             throw new WorkloadException(

@@ -9,10 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/// The settings that are shown: first those set for this owner, then those that lessons use. A
-/// search finds all others.
+/// The rows of a list of settings. Without a search, the list has the settings that are set for
+/// this owner, and then the settings that lessons use. A search finds all others.
 public record SettingRows(List<Setting> shown, int more) {
-    /// Maximum rows. The others are only counted.
+    /// The maximum number of rows. Further settings are only counted.
     public static final int ROWS_MAX = 14;
 
     private static final List<String> OF_TOPICS =
@@ -43,8 +43,8 @@ public record SettingRows(List<Setting> shown, int more) {
                     "consumer.heartbeat.interval.ms",
                     "consumer.assignment.interval.ms");
 
-    /// @param words that a setting's name, value or documentation must contain; empty for the
-    ///   default list
+    /// @param words search terms that must all occur in a setting's name, value or documentation;
+    ///   empty for the default list
     public static SettingRows of(Owner owner, List<Setting> all, String words) {
         List<String> wanted =
                 List.of(words.strip().toLowerCase(Locale.ROOT).split("\\s+")).stream()

@@ -10,11 +10,12 @@ import dev.vitrine.lesson.ShownNames;
 
 import java.time.Duration;
 
-/// The words for what a student may change in a challenge.
+/// The labels for the settings that a student may change in a challenge, and for their owners and
+/// values.
 public final class SettingText {
     private SettingText() {}
 
-    /// `Producer shop`
+    /// The label of the setting's owner, such as `Producer shop`.
     public static String owner(ChangeableSetting setting, ShownNames names) {
         return say(
                 phrase(setting.owner()),
@@ -44,7 +45,8 @@ public final class SettingText {
         };
     }
 
-    /// A puzzle offers a setting of Kafka before a lesson has explained it.
+    /// Adds a short explanation to the name of a Kafka setting, because a puzzle may offer it
+    /// before a lesson has explained it.
     private static String explained(String name) {
         return switch (name) {
             case "min.insync.replicas" -> say("copies needed (%s)", name);
@@ -58,7 +60,7 @@ public final class SettingText {
         };
     }
 
-    /// A value as students read it: of a class only its name.
+    /// Formats a value for students. A class name is shown without its package.
     public static String value(ChangeableSetting setting, String value) {
         if (value.equals(ChangeableSetting.DEFAULT)) {
             return say(setting.setting().equals(ChangeableSetting.KEYS) ? "no keys" : "default");

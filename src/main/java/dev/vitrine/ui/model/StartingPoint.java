@@ -42,7 +42,7 @@ public enum StartingPoint {
         };
     }
 
-    /// What the cluster has.
+    /// A short description of the cluster.
     public String about() {
         return switch (this) {
             case ORDERS ->
@@ -61,7 +61,7 @@ public enum StartingPoint {
         };
     }
 
-    /// What to do first.
+    /// A suggestion for the user's first action.
     public String hint() {
         return switch (this) {
             case ORDERS ->
@@ -73,7 +73,8 @@ public enum StartingPoint {
         };
     }
 
-    /// @param asked what the user wants of all clusters. The empty one has its brokers, too
+    /// @param asked the user's setup for all clusters. Only the empty cluster also takes its number
+    ///   of brokers from it
     public ClusterSetup setup(ClusterSetup asked) {
         return switch (this) {
             case EMPTY -> asked;
@@ -82,7 +83,7 @@ public enum StartingPoint {
         };
     }
 
-    /// What creates its topics and starts its clients.
+    /// The actions that create the topics and start the clients.
     public List<Action> actions() {
         Action orders = topic("orders", THREE_BY_THREE);
         // These keys go to the three partitions in turn.

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.Set;
 
-/// All that a [LessonModel] showed of one step, or of the last page, to show it again.
+/// A saved copy of the state of a [LessonModel] in one step, or on the last page, for showing it
+/// again.
 public final class StepPage {
     private final LessonModel model;
     private final Phase phase;
@@ -23,10 +24,10 @@ public final class StepPage {
     private final List<Reference> references;
     private final List<Check> checks;
 
-    /// Each one sets a property to its value.
+    /// Each runnable restores the saved value of one property.
     private final List<Runnable> values;
 
-    /// Keeps what the model shows now.
+    /// Saves the current state of the model.
     public StepPage(LessonModel model) {
         this.model = model;
         phase = model.phaseProperty().get();
@@ -58,7 +59,7 @@ public final class StepPage {
         return () -> property.setValue(value);
     }
 
-    /// Lets the model show it again.
+    /// Restores the saved state in the model.
     public void show() {
         model.enterStep("", List.of());
         model.enterChapter(chapter == 0 ? model.chapters().size() : chapter - 1);

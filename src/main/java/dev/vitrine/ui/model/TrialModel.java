@@ -13,7 +13,8 @@ import javafx.beans.property.SimpleObjectProperty;
 
 import java.util.List;
 
-/// What the student can try after the last step. It comes before the last page.
+/// The view model of *Try this*: the controls that the student can try after the last step, before
+/// the last page.
 public final class TrialModel {
     /// @param text says what to try, and what happens then
     public record Offer(String text, List<Control> controls) {
@@ -44,7 +45,7 @@ public final class TrialModel {
         return !offer.get().controls().isEmpty();
     }
 
-    /// Whether the student has the controls now.
+    /// Whether the controls are shown now.
     public boolean isShown() {
         return phase.get() == Phase.FINISHED && open.get();
     }

@@ -18,7 +18,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Describes a watched cluster, its brokers and its partitions, with only what a poll sees.
+/// Describes a watched cluster, its brokers and its partitions, using only the data that polling
+/// provides.
 record WatchedInspector(Snapshot snapshot, long nowMs) {
     Inspection cluster() {
         return new Inspection(

@@ -20,9 +20,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// The content of the window, computed from each snapshot. Not thread-safe.
+/// The view model of the window, computed from each snapshot. Not thread-safe.
 ///
-/// Actions work on the [#snapshot]. All that the user reads comes from the [#moment].
+/// Actions use the [#snapshot]. All displayed texts and numbers come from the [#moment].
 public final class WindowModel {
     /// Minimum time between two updates of the inspector while only the time passes.
     static final long INSPECT_MS = 100;
@@ -73,7 +73,8 @@ public final class WindowModel {
         inspectedAtMs = frameMs - INSPECT_MS;
     }
 
-    /// Another run is shown. Frame numbers and offsets mean something else there.
+    /// Clears the highlighted records, and a selected message or frame. Their offsets and numbers
+    /// mean something else in another run.
     public void changeRun() {
         marks.set(RecordHighlight.NONE);
         if (selection.get() instanceof Subject.OfMessage
@@ -87,7 +88,7 @@ public final class WindowModel {
         return nowMs;
     }
 
-    /// Takes the next snapshot, and shows it as it is.
+    /// Takes the next snapshot, and uses it as the state on the stage too.
     ///
     /// @param nowMs the engine's time
     public void show(Snapshot next, long nowMs) {
@@ -97,8 +98,8 @@ public final class WindowModel {
     /// Takes the next snapshot.
     ///
     /// @param drawn the state on the stage
-    /// @param nowMs the engine's time
-    /// @param drawnMs the same on the stage
+    /// @param nowMs the engine's time of `next`
+    /// @param drawnMs the engine's time of `drawn`
     @SuppressWarnings("ReferenceEquality") // An unchanged snapshot is the same object.
     public void show(Snapshot next, Snapshot drawn, long nowMs, long drawnMs) {
         momentMs = Math.max(drawnMs, drawn.atMs());
@@ -122,9 +123,9 @@ public final class WindowModel {
         this.isShown = isShown;
     }
 
-    /// A frame begins.
+    /// Called at each frame of the animation. Updates the inspector if that is due.
     ///
-    /// @param atMs of a clock that never stops
+    /// @param atMs the time of a clock that never stops
     public void frame(long atMs) {
         frameMs = atMs;
         inspectWhenDue();
@@ -251,8 +252,8 @@ public final class WindowModel {
                 .findFirst();
     }
 
-    /// Selects the broker `step` places further in the order of ids; the first one when none is
-    /// selected.
+    /// Selects the broker `step` positions further in the order of ids, wrapping around. If none is
+    /// selected, selects the first broker for a positive step, and otherwise the last.
     public void selectBroker(int step) {
         List<Integer> ids =
                 snapshot.nodes().stream().filter(NodeView::broker).map(NodeView::id).toList();

@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// What can be done with a node: with its process, its network, its machine and its disk.
+/// Builds the offers for a node: for its process, its network, its machine and its disk.
 record BrokerOffers(Snapshot now, NodeView node) {
     List<Offer> all() {
         List<Offer> all = new ArrayList<>(process());

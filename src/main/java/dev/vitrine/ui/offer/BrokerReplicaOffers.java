@@ -16,7 +16,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// What can be done with all replicas of a broker, also with those of internal topics.
+/// Builds the offers that move replicas from or to a broker, including the replicas of internal
+/// topics.
 record BrokerReplicaOffers(Snapshot now, int broker) {
     List<Offer> all() {
         return List.of(moveAll(), giveShare());
@@ -39,8 +40,8 @@ record BrokerReplicaOffers(Snapshot now, int broker) {
                 : say("%s has no leader.", id(partition));
     }
 
-    /// Internal topics are shared apart from the others, or a broker might get only hidden
-    /// replicas.
+    /// The offer that moves a fair share of the replicas to the broker. Internal topics are
+    /// balanced separately, or the broker might get only hidden replicas.
     private Offer giveShare() {
         boolean runs = running().contains(broker);
         List<PartitionView> internal =

@@ -17,13 +17,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// What can be done with a client. Vitrine controls only its own.
+/// Builds the offers for a client. There are none for an outside client, because Vitrine controls
+/// only its own.
 record ClientOffers(Offers offers, ClientView client) {
-    /// Records a second.
+    /// The rates that *Faster* and *Slower* step through for a producer, in records per second.
     private static final List<Double> RATES =
             List.of(0.0, 1.0, 2.0, 5.0, 10.0, 20.0, 100.0, 1_000.0);
 
-    /// The time for a record.
+    /// The processing times per record that *Faster* and *Slower* step through for a consumer.
     private static final List<Long> WORK_MS = List.of(0L, 100L, 400L, 2_000L, 4_000L, 10_000L);
 
     List<Offer> all() {

@@ -16,14 +16,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// What the user drags over the stage: a replica, or the committed offset of a group.
+/// The item that the user drags over the stage: a replica, or the committed offset of a group.
 ///
 /// @param group empty for a replica
 /// @param isOnBar whether the offset moves on the group's bar, and not in the log
 public record Dragged(Subject.OfReplica replica, String group, boolean isOnBar) {
-    /// What happens if the user lets go here.
+    /// A drop target, with the offer that a drop there runs.
     ///
-    /// @param place the part of the drawing that it goes to
+    /// @param place the bounds of the target in the drawing
     public record Drop(Subject thing, Offer offer, Box place) {}
 
     /// Empty if nothing can be dragged from this point.
@@ -63,7 +63,7 @@ public record Dragged(Subject.OfReplica replica, String group, boolean isOnBar) 
         return things.filter(kind::isInstance).map(kind::cast).findFirst();
     }
 
-    /// Empty where letting go does nothing.
+    /// The drop target at this point; empty where a drop does nothing.
     public Optional<Drop> over(Drawing drawing, double x, double y, Offers offers) {
         PartitionView partition = offers.now().partition(replica.topic(), replica.partition());
         if (partition == null || !partition.replicas().contains(replica.node())) {
@@ -97,7 +97,8 @@ public record Dragged(Subject.OfReplica replica, String group, boolean isOnBar) 
         return Optional.empty();
     }
 
-    /// Beside the visible records, the offsets go on at the same distance.
+    /// The drop of a committed offset on the log. Beyond the visible records, the offset is
+    /// extrapolated from the width of the nearest cell.
     private Optional<Drop> overLog(
             Drawing drawing, double x, Offers offers, PartitionView partition) {
         GroupView reader = offers.now().group(group);

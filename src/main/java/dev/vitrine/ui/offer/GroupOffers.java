@@ -27,9 +27,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// What can be done with a group.
+/// Builds the offers for a group.
 record GroupOffers(Offers offers, GroupView group) {
-    /// The time that a user is offered first lies this far back.
+    /// The initial value of *From a time…* lies this far in the past.
     private static final long BACK_MS = 30_000;
 
     List<Offer> all() {
@@ -89,7 +89,8 @@ record GroupOffers(Offers offers, GroupView group) {
         }
     }
 
-    /// The new consumer is like the first one of Vitrine in the group.
+    /// The offer that adds a consumer. The new consumer copies the settings of Vitrine's first
+    /// consumer in the group, if there is one.
     private Offer addConsumer() {
         String text = say("Add a consumer");
         Optional<ConsumerPlan> like =
@@ -183,7 +184,8 @@ record GroupOffers(Offers offers, GroupView group) {
         return effect instanceof Input ? offer.noting(note) : offer.asking(note);
     }
 
-    /// Like Kafka's tool, it keeps the offset within the log.
+    /// The reset of a partition to an offset. As in Kafka's tool, the offset is clamped to the
+    /// range of the leader's log.
     private NewOffsets at(TopicPartition id, long offset) {
         PartitionView partition = offers.now().partition(id);
         ReplicaView log = partition == null ? null : partition.log(partition.leader());

@@ -25,14 +25,15 @@ import java.util.stream.Stream;
 
 /// A button for a move in a puzzle. It runs offers of the menus, so it needs no rules of its own.
 ///
-/// @param name of the client or the topic; empty for a move on any broker
+/// @param name the name of the client or the topic; empty for a move on any broker
 public record MoveButton(Kind kind, String name) {
     private static final int BUTTONS_MAX = 6;
 
-    /// So that some buttons do not help. The first solution has all its moves anyway.
+    /// The maximum number of buttons for moves of the solutions, so that some buttons do not help.
+    /// The first solution always gets buttons for all its moves.
     private static final int OF_SOLUTIONS_MAX = 4;
 
-    /// In the order of the buttons, which says nothing about a solution.
+    /// The kinds of moves, in the order of the buttons. The order does not reveal a solution.
     public enum Kind {
         ACKS("acks"),
         SEND("send-10"),
@@ -51,7 +52,7 @@ public record MoveButton(Kind kind, String name) {
         PAUSE_CLIENT(Offer.PAUSE, Offer.RESUME),
         KILL_CLIENT(Offer.KILL, Offer.RESTART);
 
-        /// The offer, and the one that replaces it after the move.
+        /// The id of the offer. `after` is the id of the offer that replaces it after the move.
         private final String offer;
 
         private final String after;
@@ -66,10 +67,10 @@ public record MoveButton(Kind kind, String name) {
         }
     }
 
-    /// @param text of its item in a menu
+    /// @param text the text of the move's menu item
     public record Move(String text, Subject thing, Offer offer) {}
 
-    /// The moves of the solutions, and others that the puzzle allows.
+    /// The buttons of a puzzle: for the moves of its solutions, and for other moves that it allows.
     public static List<MoveButton> of(Lesson lesson) {
         Puzzle puzzle = new PuzzleLessons(lesson).puzzle();
         List<MoveButton> helpful =
@@ -91,7 +92,8 @@ public record MoveButton(Kind kind, String name) {
     }
 
     private static Stream<MoveButton> of(Puzzle.Solution solution, Lesson lesson) {
-        // The last action of a move says most: a client stops before it starts with other settings.
+        // Use the last action of a move that has a button: a client stops before it starts with
+        // other settings.
         return solution.moves().stream()
                 .flatMap(move ->
                         move.step().actions().reversed().stream()
@@ -99,7 +101,7 @@ public record MoveButton(Kind kind, String name) {
                                 .limit(1));
     }
 
-    /// What students try first.
+    /// The actions that students usually try first.
     private static Stream<Action> usual(Lesson lesson) {
         Lesson.Topology topology = lesson.topology();
         Optional<ProducerPlan> producer =
@@ -207,7 +209,7 @@ public record MoveButton(Kind kind, String name) {
                 + (name.isEmpty() ? "" : "-" + name);
     }
 
-    /// A client or a topic has the words of its menu.
+    /// The button's text. For a client or a topic, this is its name and the text of its offer.
     public String text(Offers offers) {
         return switch (kind) {
             case KILL_BROKER -> say("Kill a broker");
@@ -223,7 +225,8 @@ public record MoveButton(Kind kind, String name) {
         };
     }
 
-    /// What it can do now, also what is refused. With several, the student chooses.
+    /// The moves that this button offers now, including refused moves. If there are several, the
+    /// student chooses.
     public List<Move> moves(Offers offers) {
         return things(offers.now())
                 .flatMap(thing ->

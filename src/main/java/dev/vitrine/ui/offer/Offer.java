@@ -10,12 +10,12 @@ import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 
-/// Something that a user can do with a thing. The menu, the inspector, the keys and the button
-/// beside a finding all show the same offers.
+/// A command that the user can run on a subject, such as killing a broker. The menu, the inspector,
+/// the keys and the button beside a finding all use the same offers.
 ///
-/// @param id unique among the offers of the thing, and the same in each language
-/// @param refusal why it is not possible now; empty if it is
-/// @param note what a user should know before; may be empty
+/// @param id unique among the offers of the subject, and the same in each language
+/// @param refusal the reason why the offer is not possible now; empty if it is possible
+/// @param note information that the user should read first; may be empty
 public record Offer(String id, String text, String refusal, String note, Effect effect) {
     /// The ids of the offers that buttons and keys run, too.
     public static final String KILL = "kill";
@@ -31,8 +31,8 @@ public record Offer(String id, String text, String refusal, String note, Effect 
 
     /// Runs actions in order.
     ///
-    /// @param back undoes them; empty if nothing can
-    /// @param whyFinal why nothing can
+    /// @param back the actions that undo the change; empty if it cannot be undone
+    /// @param whyFinal the reason why the change cannot be undone
     public record Change(List<Action> actions, List<Action> back, String whyFinal)
             implements Effect {
         static Change of(List<Action> actions, List<Action> back) {
@@ -53,7 +53,9 @@ public record Offer(String id, String text, String refusal, String note, Effect 
 
     /// Asks for a value.
     ///
-    /// @param then throws an [InvalidInput] for a text that it does not accept
+    /// @param first the initial text of the field
+    /// @param then turns the entered text into a change; throws an [InvalidInput] for a text that
+    ///   it does not accept
     public record Input(String label, String first, Function<String, Change> then)
             implements Effect {
         static Input ofNumber(String label, long min, long max, LongFunction<Change> then) {
@@ -68,7 +70,7 @@ public record Offer(String id, String text, String refusal, String note, Effect 
     /// Several offers under one name.
     public record Choice(List<Offer> offers) implements Effect {}
 
-    /// Opens a view or a form about the thing, or takes its card off the stage.
+    /// Opens a view or a form about the subject, or takes the subject's card off the stage.
     public enum Page implements Effect {
         WHY,
         RECORDS,
@@ -88,7 +90,7 @@ public record Offer(String id, String text, String refusal, String note, Effect 
         ADD_TOPIC,
         ADD_FAULT;
 
-        /// Whether it is a view in the window with all panels. The others are forms.
+        /// Whether this page is a view in the window with all panels. The other pages are forms.
         public boolean needsPanels() {
             return List.of(WHY, RECORDS, REPLICAS, SEARCH, SETTINGS, BYTES).contains(this);
         }
@@ -106,7 +108,7 @@ public record Offer(String id, String text, String refusal, String note, Effect 
         return of(id, text, new Choice(choices));
     }
 
-    /// The first reason that applies counts.
+    /// A copy that is refused with `why` if `isSo`. An earlier refusal takes precedence.
     Offer unless(boolean isSo, String why) {
         return isSo && isPossible() ? new Offer(id, text, why, note, effect) : this;
     }
@@ -123,7 +125,8 @@ public record Offer(String id, String text, String refusal, String note, Effect 
         return refusal.isEmpty();
     }
 
-    /// Itself, or its choices with their whole names.
+    /// This offer alone, or the offers of its choice. Each of those gets this offer's text as a
+    /// prefix.
     public Stream<Offer> flat() {
         return effect instanceof Choice(List<Offer> offers)
                 ? offers.stream()
@@ -137,7 +140,8 @@ public record Offer(String id, String text, String refusal, String note, Effect 
                 : Stream.of(this);
     }
 
-    /// What it would run. An input counts with its first value.
+    /// The actions that this offer would run; empty if it is refused. An input uses its initial
+    /// value.
     public List<Action> actions() {
         return isPossible() ? actionsOf(effect) : List.of();
     }

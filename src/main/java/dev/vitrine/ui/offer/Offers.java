@@ -30,7 +30,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// The one list of what can be done with each thing at a moment.
+/// The single source of the offers for each subject at one moment.
 ///
 /// @param run has the settings of Vitrine's clients; null while no running cluster is shown
 public record Offers(Snapshot now, @Nullable LiveRun run) {
@@ -95,7 +95,7 @@ public record Offers(Snapshot now, @Nullable LiveRun run) {
                 .toList();
     }
 
-    /// What can be added to the cluster.
+    /// The offers that add a client, a topic, a broker or a network fault.
     public List<Offer> additions() {
         return Stream.of(
                         Offer.of("add-producer", say("Producer…"), Page.ADD_PRODUCER),
@@ -111,7 +111,7 @@ public record Offers(Snapshot now, @Nullable LiveRun run) {
                 .toList();
     }
 
-    /// A form does not open if a puzzle or a challenge would refuse what it does.
+    /// Refuses an offer that opens a form, if a puzzle or a challenge forbids the form's action.
     private Offer withForm(Offer offer, Subject thing) {
         if (offer.effect() instanceof Choice(List<Offer> choices)) {
             return new Offer(
@@ -126,7 +126,8 @@ public record Offers(Snapshot now, @Nullable LiveRun run) {
         return offer.unless(!forbidden.isEmpty(), forbidden);
     }
 
-    /// An action like those of a form.
+    /// A sample of the action that a form runs, for checking whether it is forbidden; empty for
+    /// pages without such a check.
     private Stream<Action> example(Page form, Subject thing) {
         int node = thing instanceof Subject.OfNode(int id) ? id : 1;
         String topic =
@@ -164,7 +165,8 @@ public record Offers(Snapshot now, @Nullable LiveRun run) {
         };
     }
 
-    /// A request of an administrator needs running time and a controller.
+    /// Refuses an offer whose actions are forbidden. Also refuses an administrative request while
+    /// time is paused or there is no controller.
     Offer checked(Offer offer) {
         if (offer.effect() instanceof Choice(List<Offer> choices)) {
             return new Offer(
@@ -189,7 +191,7 @@ public record Offers(Snapshot now, @Nullable LiveRun run) {
                                         : "The cluster has no active controller now."));
     }
 
-    /// Why a puzzle or a challenge does not allow these actions; empty if nothing forbids them.
+    /// The reason why a puzzle or a challenge forbids these actions; empty if they are allowed.
     String refusal(List<Action> actions) {
         return run == null ? "" : run.executor().refusal(actions);
     }
@@ -242,13 +244,13 @@ public record Offers(Snapshot now, @Nullable LiveRun run) {
         return run != null && run.workload().isPaused(client);
     }
 
-    /// Starts a client. If it is paused now, it will be paused again.
+    /// The actions that start a client, and that pause it again if it is paused now.
     List<Action> starting(String client, Action start) {
         return isPaused(client) ? List.of(start, new Action.PauseClient(client)) : List.of(start);
     }
 
-    /// The stage is a moment behind, so a card can have a member id that is gone. In the classic
-    /// protocol it begins with the client id.
+    /// Finds the client of a member id that is gone. The stage is a moment behind, so a card can
+    /// still have such an id. In the classic protocol, a member id begins with the client id.
     private Optional<String> formerMember(String id) {
         return now.clients().stream()
                 .map(Snapshot.ClientView::name)

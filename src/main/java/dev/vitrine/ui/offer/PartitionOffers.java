@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// What can be done with a partition, and with each of its replicas.
+/// Builds the offers for a partition, and for each of its replicas.
 record PartitionOffers(Snapshot now, PartitionView partition) {
     List<Offer> all() {
         List<Offer> all = new ArrayList<>();
@@ -143,7 +143,8 @@ record PartitionOffers(Snapshot now, PartitionView partition) {
         return say("%s has no leader.", partition.id());
     }
 
-    /// The holds of a follower's fetches that name this partition, or no partition.
+    /// The routes on which a fault holds this follower's fetches, for this partition or for all
+    /// partitions.
     List<Route> heldCopies(int node) {
         return now.diagnostics().obstacles().linkFaults().stream()
                 .flatMap(each ->

@@ -16,11 +16,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The button for the advice of the sentence.
+/// The offer for the button that carries out the advice of the sentence below the stage.
 ///
-/// @param offer its text names the thing too
+/// @param offer its text also names the subject
 public record Remedy(Offer offer) {
-    /// For what the sentence says, and for nothing else.
+    /// The first possible remedy for the finding that the sentence reports, or for a broker that it
+    /// names as having got a replica or being in sync again. Other findings are ignored.
     public static Optional<Remedy> of(Headline said, Findings all, Offers offers) {
         Finding finding = said.finding();
         Stream<Finding> gains =

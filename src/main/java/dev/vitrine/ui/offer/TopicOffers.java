@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// What can be done with a topic.
+/// Builds the offers for a topic.
 record TopicOffers(Offers offers, TopicView topic) {
     private static final String CHECK_INTERVAL = "log.retention.check.interval.ms";
     private static final String CHECK_MS = "1000";
@@ -104,8 +104,8 @@ record TopicOffers(Offers offers, TopicView topic) {
                 .unless(changed.isEmpty(), say("That is the current value."));
     }
 
-    /// Keeps the leader, and then the replicas in sync. New replicas go to the running brokers in
-    /// turn.
+    /// The reassignment that gives a partition `count` replicas. It keeps the leader first, and
+    /// then the in-sync replicas. New replicas go to the running brokers in turn.
     private Action resized(PartitionView partition, int count) {
         List<Integer> others = new ArrayList<>(brokers());
         others.removeAll(partition.replicas());

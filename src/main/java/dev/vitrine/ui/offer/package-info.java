@@ -1,2 +1,3 @@
-/// What a user can do with each thing on the stage. Start with [Offers]. It needs no JavaFX.
+/// The offers: the commands that a user can run on each subject on the stage. Start with [Offers].
+/// This package does not use JavaFX.
 package dev.vitrine.ui.offer;

@@ -40,7 +40,8 @@ public final class AboutSheet extends VBox {
         }
     }
 
-    /// The scroll pane asks for the page's height without a width, and gets one line for each text.
+    /// Adds the height of wrapped lines. The scroll pane asks for the page's height without a
+    /// width, which counts only one line for each text.
     @Override
     protected double computePrefHeight(double width) {
         double wrapped = page.prefHeight(page.getPrefWidth()) - page.prefHeight(-1);

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/// The offers of the selected thing as buttons. Each choice has a row of smaller ones. An offer
-/// that is not possible now is disabled, and its tooltip says why.
+/// Shows the offers of the selected subject as buttons. Each choice has a row of smaller buttons.
+/// The button of an impossible offer is disabled, and its tooltip gives the reason.
 final class ActionButtons extends VBox {
     private static final double GAP = 6;
     private static final double NAME_WIDTH = 62;
@@ -28,7 +28,8 @@ final class ActionButtons extends VBox {
 
     private final OfferSource source;
 
-    /// The buttons are only replaced when this changes, so that they keep the focus.
+    /// The subject, texts and refusals of the current buttons. The buttons are only replaced when
+    /// these change, so that they keep the focus.
     private List<Object> shown = List.of();
 
     ActionButtons(OfferSource source) {

@@ -31,9 +31,9 @@ import javafx.scene.layout.Region;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// What happened, as text, newest first. A click on a line selects its subject; a double click or
-/// Enter shows why it happened. The selected line has buttons for that and for its moment of the
-/// run, which Shift Enter shows too.
+/// Lists the cluster's events as text, newest first. A click on a line selects its subject. A
+/// double click or Enter shows the event's causes, and Shift Enter shows its moment of the run. The
+/// selected line has buttons for both.
 @SuppressWarnings("NullAway.Init")
 public final class ActivityPanel extends BorderPane {
     /// A narrower list hides the time of day.
@@ -156,7 +156,7 @@ public final class ActivityPanel extends BorderPane {
                     say("%s %s, at %s", story.time(line), say(line.message()), story.date(line)));
         }
 
-        /// Colour alone must not carry meaning, so each severity has a sign.
+        /// The symbol for a severity, because colour alone must not carry meaning.
         private static String mark(Severity severity) {
             return switch (severity) {
                 case PLAIN -> "·";

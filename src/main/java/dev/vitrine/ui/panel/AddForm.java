@@ -41,7 +41,7 @@ public class AddForm extends VBox {
     private static final double FIELD_WIDTH = 190;
     private static final String LABEL = "form-label";
 
-    /// How long it waits before it says so: most actions are faster.
+    /// The delay before the form shows its waiting message. Most actions finish sooner.
     private static final Duration PATIENCE = Duration.millis(400);
 
     @FXML private Label head;
@@ -67,7 +67,7 @@ public class AddForm extends VBox {
         waiting.managedProperty().bind(waiting.textProperty().isNotEmpty());
     }
 
-    /// What a subclass's FXML file lists.
+    /// The fields and buttons that a subclass's FXML file lists.
     public List<Region> getControls() {
         return controls;
     }
@@ -92,8 +92,8 @@ public class AddForm extends VBox {
         }
     }
 
-    /// Adds a second page with settings of Kafka, and a button that turns to it and back. The form
-    /// keeps its size.
+    /// Adds a second page with Kafka settings, and a button that switches between the pages. The
+    /// form keeps its size.
     ///
     /// @param first the values that are set already
     final SettingFields offer(List<FormSetting> offered, Map<String, String> first) {
@@ -115,9 +115,10 @@ public class AddForm extends VBox {
         return settings;
     }
 
-    /// Adds a link that shows the form's actions as commands, in place of its fields. Call it last.
+    /// Adds a link that shows the form's actions as commands, in place of its fields. Call this
+    /// method last.
     ///
-    /// @param actions what the buttons would do with the entered values
+    /// @param actions supplies the actions that the buttons would run with the entered values
     final void offerCommand(Supplier<List<Action>> actions, Supplier<Snapshot> cluster) {
         Node fields = getChildren().get(1);
         CommandPage page = new CommandPage();
@@ -139,7 +140,8 @@ public class AddForm extends VBox {
             fields.setVisible(!shows);
             turn.setText(say(shows ? "Back" : "Command"));
         });
-        // The other buttons turn the pages of the fields, or say what is wrong with them.
+        // The other buttons switch the page of fields or report an error in a field, so show the
+        // fields again.
         foot.addEventFilter(
                 ActionEvent.ACTION,
                 event -> {
@@ -153,7 +155,7 @@ public class AddForm extends VBox {
         top.getChildren().addAll(head, PanelParts.gap(), turn);
     }
 
-    /// For a form that asks before something is deleted.
+    /// Adds a *Cancel* button, for a form that asks before something is deleted.
     final void offerCancel(Runnable cancel) {
         Button button = new Button(say("Cancel"));
         button.setId(getId() + "-cancel");
@@ -161,7 +163,7 @@ public class AddForm extends VBox {
         foot.getChildren().add(foot.getChildren().size() - 1, button);
     }
 
-    /// Information above the button.
+    /// Adds an explanatory text above the buttons.
     void explain(String text) {
         Label label = PanelParts.text(text);
         label.setMaxWidth(FIELD_WIDTH + 110);
@@ -181,23 +183,25 @@ public class AddForm extends VBox {
         }
     }
 
+    /// Sets the validation and the action of the submit button. If either throws an [InvalidInput],
+    /// the form shows its message.
+    ///
     /// @param check returns an error message for the entered values, if any
-    /// @param action runs when the values are valid. If it or the check reads a field with an
-    ///   invalid text, the form shows the [InvalidInput]
+    /// @param action runs when the values are valid
     final void onSubmit(Supplier<Optional<String>> check, Runnable action) {
         onPress(submit, check, action);
     }
 
-    /// The requested action is running.
+    /// Disables the submit button while the requested action runs.
     ///
-    /// @param what explains a longer wait
+    /// @param what supplies the message that appears if the wait is long
     void showWaiting(Supplier<String> what) {
         submit.setDisable(true);
         patience.setOnFinished(event -> waiting.setText(what.get()));
         patience.playFromStart();
     }
 
-    /// The action failed. The values can be changed and submitted again.
+    /// Shows the error of a failed action, and lets the user change the values and submit again.
     void reject(String sentence) {
         patience.stop();
         waiting.setText("");
@@ -205,7 +209,7 @@ public class AddForm extends VBox {
         rejection.setText(sentence);
     }
 
-    /// Like [#onSubmit], for another button.
+    /// Sets the validation and the action of any button, as [#onSubmit] does for the submit button.
     final void onPress(Button button, Supplier<Optional<String>> check, Runnable action) {
         button.setOnAction(event -> {
             try {

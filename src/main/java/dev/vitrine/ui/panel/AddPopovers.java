@@ -26,10 +26,11 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/// The small forms below the buttons that add or change something. One is open at a time.
+/// Opens the small forms that add or change a topic, a client or another item, as popovers below
+/// their buttons. Only one form is open at a time.
 public final class AddPopovers {
-    /// Adds and changes things. The result completes on the JavaFX thread; the message of a failure
-    /// is a sentence.
+    /// Callbacks that run the forms' actions. Each future completes on the JavaFX thread; the
+    /// message of a failure is a sentence.
     public interface Actions {
         CompletableFuture<?> add(Forms.Topic topic);
 
@@ -41,7 +42,7 @@ public final class AddPopovers {
 
         CompletableFuture<?> change(Forms.Consumer consumer);
 
-        /// An action failed after its form was closed.
+        /// Reports an action that failed after its form was closed.
         void failed(String sentence);
     }
 
@@ -88,7 +89,9 @@ public final class AddPopovers {
                 () -> actions.add(form.entered()));
     }
 
-    /// @param send its result is like those of the [Actions]
+    /// Opens the form that sends a record.
+    ///
+    /// @param send returns a future that follows the rules of [Actions]
     public void record(
             HandRecord first, Node button, Function<HandRecord, CompletableFuture<?>> send) {
         RecordForm form = new RecordForm(first, snapshot);
@@ -96,7 +99,9 @@ public final class AddPopovers {
         show(button, form, form::rejection, () -> send.apply(form.entered()));
     }
 
-    /// @param start its result is like those of the [Actions]
+    /// Opens the form that connects to a cluster to watch.
+    ///
+    /// @param start returns a future that follows the rules of [Actions]
     public void watch(
             Target first,
             Node button,
@@ -106,14 +111,14 @@ public final class AddPopovers {
         show(button, form, form::rejection, () -> start.apply(form.entered()));
     }
 
-    /// Changes a running producer.
+    /// Opens the form that changes a running producer.
     public void change(Forms.Producer now, Node button) {
         ProducerForm form = new ProducerForm(now, false, List::of);
         form.offerCommand(form::actions, snapshot);
         show(button, form, () -> form.entered().rejection(), () -> actions.change(form.entered()));
     }
 
-    /// Changes a running consumer.
+    /// Opens the form that changes a running consumer.
     public void change(Forms.Consumer now, Node button) {
         ConsumerForm form = new ConsumerForm(now, false, List::of);
         form.offerCommand(form::actions, snapshot);
@@ -146,9 +151,9 @@ public final class AddPopovers {
         form.firstField().requestFocus();
     }
 
-    /// Asks the question of an offer, or for its value.
+    /// Opens the form that confirms an offer, or asks for its input value.
     ///
-    /// @param then receives what is to be run
+    /// @param then receives the effect to run
     public void ask(Offer offer, String title, Node button, Consumer<Offer.Effect> then) {
         show(button, new OfferForm(offer, title, snapshot, this::hide, then));
     }
@@ -197,7 +202,9 @@ public final class AddPopovers {
         return flyout.isOpen();
     }
 
-    /// @return whether one was open
+    /// Closes the open form.
+    ///
+    /// @return whether a form was open
     public boolean hide() {
         return flyout.hide();
     }

@@ -22,14 +22,14 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// The brokers' addresses. A click copies them; the menu has other ports, and commands for common
-/// clients.
+/// A button that shows the brokers' addresses. A click copies them; the menu has other ports, and
+/// commands for common clients.
 public final class AddressButton extends SplitMenuButton {
     /// How much of the address is shown.
     public enum Size {
         /// `127.0.0.1:19092 +2`.
         ADDRESS,
-        /// `:19092 +2`: the host is always this one.
+        /// `:19092 +2`, without the host, which is always the local machine.
         PORT,
         /// Only the copy icon.
         SIGN

@@ -9,8 +9,8 @@ import javafx.geometry.Pos;
 import javafx.scene.control.Label;
 import javafx.scene.layout.StackPane;
 
-/// Says why the cluster is slow. It lies over the upper edge of the window, and clicks pass through
-/// it.
+/// A notice that the cluster runs slower because the computer is busy. It lies over the upper edge
+/// of the window, and clicks pass through it.
 public final class BusyNotice extends Label {
     public BusyNotice() {
         LiveText.setText(this, english("Your computer is busy, so the cluster runs slower."));

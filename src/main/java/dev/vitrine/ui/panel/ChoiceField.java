@@ -5,14 +5,14 @@ import javafx.scene.control.ComboBox;
 import java.util.List;
 import java.util.function.Supplier;
 
-/// A field for one of several texts.
+/// A combo box of strings, for forms.
 public final class ChoiceField extends ComboBox<String> {
     void offer(List<String> choices, String value) {
         getItems().setAll(choices);
         setValue(value);
     }
 
-    /// @param choices asked again whenever the list opens
+    /// @param choices called again whenever the list opens
     public void offer(Supplier<List<String>> choices, String value) {
         offer(choices.get(), value);
         setOnShowing(event -> {
@@ -28,7 +28,8 @@ public final class ChoiceField extends ComboBox<String> {
         return getValue() == null ? "" : getValue();
     }
 
-    /// Chooses the first text if none is chosen: there may have been none when the form opened.
+    /// The chosen text, after selecting the first choice if none is selected. The list may have
+    /// been empty when the form opened.
     String chosenOrFirst(List<String> choices) {
         if (chosen().isEmpty() && !choices.isEmpty()) {
             setValue(choices.getFirst());

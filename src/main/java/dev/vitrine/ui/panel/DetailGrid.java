@@ -16,7 +16,8 @@ import javafx.scene.text.TextFlow;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Names on the left, values on the right. Labels are reused, only their texts change.
+/// A grid of the inspector's details: names on the left, values on the right. The labels are
+/// reused, and only their texts change.
 final class DetailGrid extends GridPane {
     private static final double NAME_WIDTH = 108;
     private static final int NAME_LETTERS_MAX = 15;

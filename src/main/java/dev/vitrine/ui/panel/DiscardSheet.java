@@ -10,7 +10,8 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
 
-/// Asks before a cluster ends that the user has changed.
+/// A confirmation dialog before Vitrine discards a cluster that the user has changed, or the moves
+/// of a puzzle.
 @SuppressWarnings("NullAway.Init")
 public final class DiscardSheet extends VBox {
     @FXML private Label question;
@@ -44,7 +45,7 @@ public final class DiscardSheet extends VBox {
         return sheet;
     }
 
-    /// Gives the focus to the answer that loses nothing.
+    /// Gives the focus to the button that discards nothing.
     public void focusKeep() {
         // The scroll pane adds its content to the scene when it gets its skin.
         applyCss();

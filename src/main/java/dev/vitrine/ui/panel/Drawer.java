@@ -35,28 +35,29 @@ import java.util.function.DoubleConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/// The part below the stage: the events as text and the views, one tab each. Its upper edge can be
-/// dragged. Its tabs stand below it, so they stay where they are.
+/// The panel below the stage, with one tab for the events as text and one for each view. Its upper
+/// edge can be dragged. The tab bar is below the panel, so that resizing does not move the tabs.
 @SuppressWarnings("NullAway.Init")
 public final class Drawer extends BorderPane {
     /// The tab with the events as text.
     public static final String STORY = "story";
 
-    /// Height of the events unless the user chose one.
+    /// The default height of the tab with the events.
     private static final double HEIGHT = 172;
 
-    /// Share of the window's height for a view unless the user chose one. The stage of a usual
-    /// window still has room for logs.
+    /// The default share of the window's height for a view. It leaves the stage of a usual window
+    /// enough space for logs.
     private static final double VIEW_SHARE = 0.47;
 
     /// The stage keeps this height as long as the drawer has [#HEIGHT_MIN].
     private static final double STAGE_HEIGHT = 220;
 
-    /// The height at which the grid of three partitions is readable. A view leaves it to the stage,
-    /// unless the user chose a height.
+    /// The stage height at which a grid of three partitions is readable. The default height of a
+    /// view leaves this much to the stage.
     private static final double STAGE_READABLE = 312;
 
-    /// Where the stage would get less than this, both get the same.
+    /// The drawer's minimum height. If the stage would get less than this, both get the same
+    /// height.
     private static final double HEIGHT_MIN = 120;
 
     private static final double WIDTH_MIN = 480;
@@ -84,11 +85,11 @@ public final class Drawer extends BorderPane {
     /// The height of the window's content; zero before its first layout.
     private double room;
 
-    /// The height of the bars above and below it.
+    /// The height of the bars above and below the drawer.
     private double others;
 
-    /// The most that the open view has needed since it was opened, so that the stage does not jump
-    /// back and forth. Infinite for a view that fills any height.
+    /// The greatest height that the open view has needed since it was opened. It never shrinks, so
+    /// that the stage does not jump back and forth. Infinite for a view that fills any height.
     private double needed = Double.POSITIVE_INFINITY;
 
     private Snapshot snapshot = Snapshot.EMPTY;
@@ -125,7 +126,7 @@ public final class Drawer extends BorderPane {
                 onHeight.accept(getPrefHeight());
             }
         });
-        // In a small window it is cut off, and pushes no bar out of the window.
+        // In a small window the drawer is clipped, so that it pushes no bar out of the window.
         setMinWidth(0);
         Rectangle clip = new Rectangle();
         clip.widthProperty().bind(widthProperty());
@@ -149,7 +150,7 @@ public final class Drawer extends BorderPane {
         open(id);
         onTab.run();
         if (panes.containsKey(id)) {
-            // Otherwise the letters that the user types would be keys of the window.
+            // Otherwise the letters that the user types would trigger the window's shortcuts.
             getCenter().requestFocus();
         }
     }
@@ -225,7 +226,7 @@ public final class Drawer extends BorderPane {
         this.onTab = onTab;
     }
 
-    /// Where the keyboard enters it.
+    /// The node that gets the focus when the keyboard enters the drawer.
     public Node firstStop() {
         return isFolded ? tabs : getCenter();
     }
@@ -261,19 +262,22 @@ public final class Drawer extends BorderPane {
         return view;
     }
 
-    /// @param wanted the user's choice for all tabs; zero for the default of each
+    /// Sets the drawer's height.
+    ///
+    /// @param wanted the user's choice for all tabs; zero for the default of each tab
     public void height(double wanted) {
         chosen = wanted;
         fit();
     }
 
-    /// @param high height of the window's content
+    /// Sets the height of the window's content.
     public void room(double high) {
         room = high;
         fit();
     }
 
-    /// @param high the height of all bars above and below it. It shares the rest with the stage
+    /// Sets the total height of the bars above and below the drawer. The drawer shares the rest
+    /// with the stage.
     public void others(double high) {
         others = high;
         fit();
@@ -304,7 +308,7 @@ public final class Drawer extends BorderPane {
         this.onHeight = onHeight;
     }
 
-    /// Hides the other tabs.
+    /// Shows only the tabs whose ids match the predicate.
     public void offer(Predicate<String> ids) {
         tabs.offer(ids);
         open(shown.get());

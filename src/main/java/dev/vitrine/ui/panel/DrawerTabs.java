@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/// The tabs of the [Drawer]: four for the usual views, and a menu with the others.
+/// The tab bar of the [Drawer]: a button for the events, and a menu with all other tabs.
 final class DrawerTabs extends HBox {
     private static final List<String> USUAL = List.of(Drawer.STORY);
 

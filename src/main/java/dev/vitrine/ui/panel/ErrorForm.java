@@ -20,10 +20,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// The form that chooses an error for requests of clients.
+/// The form that injects an error into the answers to clients' requests.
 @SuppressWarnings("NullAway.Init")
 final class ErrorForm extends AddForm {
-    /// Its values are the first ones of the fields.
+    /// Provides the initial values of the fields.
     private static final Fault.Fail EXAMPLE = (Fault.Fail) Fault.parse(FaultVerb.FAIL.example());
 
     /// The names of errors are long.
@@ -36,7 +36,7 @@ final class ErrorForm extends AddForm {
     @FXML private NumberField times;
     @FXML private Button always;
 
-    /// @param route the fields begin with those of its parts that a chosen error can have
+    /// @param route the initial values of the fields, where they are valid for an injected error
     ErrorForm(Route route, WindowModel model, Consumer<Fault> action) {
         super("fail", say("Inject an error"), say("Inject"));
         Fxml.load("error-form.fxml", this);
@@ -55,7 +55,7 @@ final class ErrorForm extends AddForm {
         onPress(always, Optional::empty, () -> action.accept(fault(Fault.Fail.ALWAYS)));
     }
 
-    /// What the buttons would apply.
+    /// The faults that the buttons would apply.
     List<Fault> faults() {
         return List.of(fault(times.whole()), fault(Fault.Fail.ALWAYS));
     }

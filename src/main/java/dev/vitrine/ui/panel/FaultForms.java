@@ -71,7 +71,7 @@ public final class FaultForms {
         return Route.ALL;
     }
 
-    /// Delivers a frame after a while.
+    /// Opens the form that delays a frame.
     public void delayFrame(Held frame, Node button) {
         AddForm form = new AddForm("delay-frame", FrameText.title(frame), say("Delay"));
         NumberField ms = new NumberField();
@@ -80,9 +80,8 @@ public final class FaultForms {
         ask(button, form, () -> new Fault.DelayFrame(frame.frame(), ms.whole()));
     }
 
-    // ---- nodes ---------------------------------------------------------------------------------
 
-    /// Slows down a node's disk.
+    /// Opens the form that slows down a node's disk.
     public void slowDisk(NodeView node, Node button) {
         int now = node.faults().slowDiskMs();
         AddForm form = new AddForm("slow-disk", say("Disk of %s", nameOf(node)), say("Slow down"));
@@ -92,7 +91,7 @@ public final class FaultForms {
         ask(button, form, () -> new Fault.SlowDisk(node.id(), ms.whole()));
     }
 
-    /// Sets a node's clock ahead, or behind.
+    /// Opens the form that sets a node's clock ahead or behind.
     public void clock(NodeView node, Node button) {
         String title = say("Clock of %s", nameOf(node));
         boolean isRight = node.faults().skewMs() == 0;
@@ -106,7 +105,8 @@ public final class FaultForms {
                                 new Fault.Skew(node.id(), -form.ms())));
     }
 
-    /// Corrupts the newest batch in one of a node's logs.
+    /// Opens the form that corrupts the newest batch in one of a node's logs. Does nothing if no
+    /// log has records.
     public void corrupt(NodeView node, Node button) {
         List<TopicPartition> logs = logsWithRecords(node);
         if (logs.isEmpty()) {
@@ -149,7 +149,7 @@ public final class FaultForms {
         show(button, form, () -> List.of(fault.get()));
     }
 
-    /// @param faults what the form's buttons would apply
+    /// @param faults supplies the faults that the form's buttons would apply
     private void show(Node button, AddForm form, Supplier<List<Fault>> faults) {
         form.offerCommand(() -> faults.get().stream().map(Action::of).toList(), model::snapshot);
         popovers.show(button, form);

@@ -35,7 +35,7 @@ public final class FilmBar extends ResponsiveRow {
     private static final List<Integer> PER_SECOND = List.of(1, 2, 5, 10, 20);
     private static final int PER_SECOND_FIRST = 5;
 
-    /// Heights of pictures with their widths.
+    /// The width for each height of exported pictures, in pixels.
     private static final Map<Integer, Integer> WIDTHS = Map.of(540, 960, 720, 1_280, 1_080, 1_920);
 
     private static final int HEIGHT_FIRST = 720;
@@ -60,7 +60,7 @@ public final class FilmBar extends ResponsiveRow {
     private final Consumer<RunPart> onShare;
     private final Runnable onStop;
 
-    /// The controls that choose; empty until the bar is first opened.
+    /// The controls for the export's options; empty until the bar is first opened.
     private List<Node> form = List.of();
 
     private boolean isPage;
@@ -124,7 +124,7 @@ public final class FilmBar extends ResponsiveRow {
         field.setOnAction(event -> show());
     }
 
-    /// Opens for pictures, with the last ten seconds.
+    /// Opens the bar for exporting pictures, with the ten seconds before the shown moment selected.
     public void open() {
         open(false);
         lately();
@@ -141,7 +141,7 @@ public final class FilmBar extends ResponsiveRow {
         fit();
     }
 
-    /// Opens for a web page, with the whole run.
+    /// Opens the bar for exporting a web page, with the whole run selected.
     public void openForPage() {
         open(true);
         choose(time.state().firstMs(), time.state().lastMs());
@@ -215,7 +215,7 @@ public final class FilmBar extends ResponsiveRow {
         fit();
     }
 
-    /// Shows all texts with values again, in another language.
+    /// Updates the texts that contain values, after a change of language.
     public void renew() {
         if (!form.isEmpty()) {
             List.of(kind, perSecond, size).forEach(FilmBar::renew);
@@ -240,7 +240,7 @@ public final class FilmBar extends ResponsiveRow {
         }
     }
 
-    /// The export has ended.
+    /// Shows the options again after an export has ended.
     public void showForm() {
         getChildren().setAll(form);
         show();

@@ -36,7 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/// The details of the selected item.
+/// The panel that shows the details of the selected item.
 @SuppressWarnings("NullAway.Init")
 public final class InspectorPanel extends VBox {
     /// Extra space above a part with another subject.
@@ -47,7 +47,7 @@ public final class InspectorPanel extends VBox {
     /// Used before the first layout.
     private static final double MICROSCOPE_WIDTH = 280;
 
-    /// Runs what the buttons request.
+    /// Callbacks for the inspector's buttons, and its access to logs and records.
     public interface Actions extends SettingsPart.Actions {
         LogPort logs();
 
@@ -96,7 +96,7 @@ public final class InspectorPanel extends VBox {
         model.selectionProperty().subscribe(_ -> scroll.setVvalue(0));
     }
 
-    /// Later, because records may arrive during a drawing.
+    /// Defers the redraw, because records may arrive while the view is drawing.
     private void redrawLogs() {
         Platform.runLater(microscope::redraw);
     }
@@ -125,7 +125,8 @@ public final class InspectorPanel extends VBox {
         showFindings(inspection.findings());
         Owner owner = model.snapshot().isWatched() ? null : ownerShown();
         settings.show(owner);
-        // Removing a part could take the focus from another one.
+        // Hide the parts instead of removing them: a removal could take the focus from another
+        // part.
         PanelParts.show(findings, !inspection.findings().isEmpty());
         PanelParts.show(buttons, !buttons.getChildren().isEmpty());
         PanelParts.show(replicas, partition != null);
@@ -133,7 +134,8 @@ public final class InspectorPanel extends VBox {
         PanelParts.show(settings, owner != null);
     }
 
-    /// Whose settings can be read. A broker must be running to answer.
+    /// The owner whose settings the inspector reads; null for none. A broker must be running to
+    /// answer.
     private @Nullable Owner ownerShown() {
         Owner owner = SettingsPart.ownerOf(model.selectionProperty().get());
         if (owner instanceof Owner.Broker(int id)) {
@@ -171,12 +173,12 @@ public final class InspectorPanel extends VBox {
         }
     }
 
-    /// Fits the height to the drawing.
+    /// Draws the logs of the partition, and fits the view's height to the drawing.
     private void showMicroscope(@Nullable PartitionView partition) {
         if (partition == null) {
             return;
         }
-        // The binding may not have updated it yet, and the height depends on it.
+        // The binding may not have updated the selection yet, and the height depends on it.
         microscope.selectionProperty().set(model.selectionProperty().get());
         microscope.show(model.snapshot(), model.snapshot().atMs());
         double width = microscope.getWidth() > 0 ? microscope.getWidth() : MICROSCOPE_WIDTH;

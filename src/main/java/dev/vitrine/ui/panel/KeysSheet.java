@@ -20,7 +20,7 @@ import javafx.scene.layout.VBox;
 
 import java.util.List;
 
-/// All keyboard shortcuts.
+/// The help page that lists all keyboard shortcuts.
 @SuppressWarnings("NullAway.Init")
 public final class KeysSheet extends VBox {
     private static final double KEYS_WIDTH = 126;
@@ -90,7 +90,8 @@ public final class KeysSheet extends VBox {
     @FXML private GridPane inLecture;
     @FXML private Label onMac;
 
-    /// @param isLecture during a lecture only its keys work, and are shown in larger letters
+    /// @param isLecture whether to list only the lecture's keys, in a larger font. No other keys
+    ///   work during a lecture
     public KeysSheet(boolean isLecture) {
         Fxml.load("keys-sheet.fxml", this);
         PanelParts.show(inWindow, !isLecture);

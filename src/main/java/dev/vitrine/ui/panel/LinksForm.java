@@ -40,7 +40,7 @@ final class LinksForm extends AddForm {
     /// Width of a fault's text beside its button.
     private static final double EFFECT_WIDTH = 270;
 
-    /// Faults that are listed; more are only counted.
+    /// The maximum number of listed faults. Further faults are only counted.
     private static final int LISTED_MAX = 8;
 
     @FXML private ChoiceField from;
@@ -98,9 +98,8 @@ final class LinksForm extends AddForm {
         error.setOnAction(event -> open.accept(route()));
     }
 
-    // ---- what the fields say -------------------------------------------------------------------
 
-    /// What the buttons would apply.
+    /// The faults that the buttons would apply, without those for which the fields are invalid.
     List<Fault> faults() {
         List<Fault> faults = new ArrayList<>();
         if (wrongEnds().isEmpty()) {
@@ -128,7 +127,8 @@ final class LinksForm extends AddForm {
         return new Fault.Cut(route().from(), route().to(), oneWay);
     }
 
-    /// Connected clients are listed by name, if a fault can name them.
+    /// The choices for a client end of a link: all clients, and each connected client whose id is
+    /// valid in a fault.
     static List<String> clients(Snapshot snapshot) {
         List<String> ends = new ArrayList<>(List.of(LinkEnd.CLIENTS.text()));
         snapshot.clients().stream()
@@ -169,7 +169,6 @@ final class LinksForm extends AddForm {
                 : wrongEnds();
     }
 
-    // ---- what is in effect ---------------------------------------------------------------------
 
     private void show(List<Fault> faults) {
         list.getChildren().setAll(PanelParts.heading(say("active faults")));

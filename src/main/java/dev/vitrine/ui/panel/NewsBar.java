@@ -27,13 +27,14 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/// The sentence below the stage on what has just happened, and what the user can do with it. Its
-/// height follows only the size of the window, so that the stage does not move with the texts.
+/// The bar below the stage with the sentence on what has just happened, and the buttons for it. Its
+/// height depends only on the size of the window, so that the stage does not move when the texts
+/// change.
 public final class NewsBar extends BorderPane {
-    /// For two lines of the sentence and one below them.
+    /// The height for two lines of the sentence and one line below them.
     private static final double HEIGHT = 96;
 
-    /// The same with the smaller letters of a small window.
+    /// The height for those three lines in the smaller font of a small window.
     private static final double SMALL_HEIGHT = 73;
 
     private static final double LARGE_FROM_WIDTH = 1_150;
@@ -42,14 +43,14 @@ public final class NewsBar extends BorderPane {
     /// The buttons of a narrow window have a line of their own.
     private static final double BUTTONS_HEIGHT = 32;
 
-    /// The place of the sentence, below the row of phases.
+    /// The index of the sentence among the lines; the row of phases is above it.
     private static final int SENTENCE = 1;
 
     private static final PseudoClass PAST = PseudoClass.getPseudoClass("past");
     private static final PseudoClass WITH_PHASES = PseudoClass.getPseudoClass("with-phases");
     private static final PseudoClass SMALL = PseudoClass.getPseudoClass("small");
 
-    /// Runs what the bar requests.
+    /// Callbacks for the bar's buttons.
     public interface Actions {
         /// Replays the news slowly.
         void showAgain();
@@ -60,16 +61,17 @@ public final class NewsBar extends BorderPane {
 
         void startLesson();
 
-        /// Runs what the main button offers.
+        /// Runs the offer of the main button.
         void act(Node button);
 
-        /// The sentence with its coloured phrases. It has a label with this style and id.
+        /// Creates the node for the sentence, with its coloured phrases. The node contains a label
+        /// with this style and id.
         Region sentence(String text, String style, String id);
     }
 
-    /// @param time says that the past is shown; empty for the present
+    /// @param time the label that says that the past is shown; empty for the present
     /// @param more the second line
-    /// @param lesson the title of the lesson on it; empty for none
+    /// @param lesson the title of the related lesson; empty for none
     /// @param action the text of the main button; empty for none
     public record State(
             String time,
@@ -103,7 +105,7 @@ public final class NewsBar extends BorderPane {
     private final FlowPane buttons = new FlowPane(6, 6, main, further);
     private @Nullable State shown;
 
-    /// @param phases stands above the sentence
+    /// @param phases shown above the sentence
     public NewsBar(Actions actions, PhaseRow phases) {
         phases.visibleProperty()
                 .subscribe(isShown -> pseudoClassStateChanged(WITH_PHASES, isShown));
@@ -175,12 +177,12 @@ public final class NewsBar extends BorderPane {
         }
     }
 
-    /// Asks for the same sentence again, because its phrases have changed.
+    /// Recreates the node of the current sentence, because its coloured phrases have changed.
     public void renewSentence() {
         lines.getChildren().set(SENTENCE, sentence(shown == null ? "" : shown.text()));
     }
 
-    /// @param count the findings that the sentence leaves out
+    /// @param count the number of findings that the sentence leaves out
     public void showOthers(long count) {
         findings.setText("+" + count);
         PanelParts.show(findings, count > 0);
@@ -219,7 +221,7 @@ public final class NewsBar extends BorderPane {
                         hasRoom && !now.lesson().isEmpty() ? lesson : null));
     }
 
-    /// A button that stays keeps the focus.
+    /// Updates the buttons of a row. A button that stays is not removed, so it keeps the focus.
     private static void fill(HBox row, Stream<@Nullable Node> all) {
         List<Node> wanted = all.filter(Objects::nonNull).toList();
         row.getChildren().retainAll(wanted);

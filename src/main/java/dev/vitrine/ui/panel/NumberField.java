@@ -15,16 +15,16 @@ import org.jspecify.annotations.Nullable;
 import java.math.BigDecimal;
 import java.util.function.Consumer;
 
-/// A field for a number. The typed text counts, even if it was not confirmed with Enter. A text
-/// that the field does not take stays as it is, so that the user can correct it. The spinner's
-/// value is the last valid number, from which the arrows step.
+/// A spinner for a number. The typed text counts, even if it was not confirmed with Enter. An
+/// invalid text stays in the field, so that the user can correct it. The spinner's value is the
+/// last valid number, from which the arrows step.
 public final class NumberField extends Spinner<BigDecimal> {
     private static final int STEP_LARGE = 10;
 
     private NumberInput input = NumberInput.ofCount(0, 0);
     private String name = "";
 
-    /// For a whole number without a unit.
+    /// Sets the range and the initial value, for a whole number without a unit.
     public void offer(int min, int max, int value) {
         offer(Unit.COUNT, min, max, value);
     }
@@ -52,7 +52,7 @@ public final class NumberField extends Spinner<BigDecimal> {
                 });
     }
 
-    /// @throws InvalidInput if the field does not take its text
+    /// @throws InvalidInput if the text is not a number in the range
     public BigDecimal number() {
         return input.parse(getEditor().getText())
                 .orElseThrow(() -> new InvalidInput(explanation()));
@@ -92,7 +92,8 @@ public final class NumberField extends Spinner<BigDecimal> {
                             .max(BigDecimal.valueOf(input.min()))
                             .min(BigDecimal.valueOf(input.max()))
                             .stripTrailingZeros());
-            // At the end of the range the value stays, but an invalid text must go.
+            // At the end of the range the value does not change, but an invalid text must still be
+            // replaced.
             cancelEdit();
         }
 

@@ -15,15 +15,15 @@ import javafx.scene.control.SeparatorMenuItem;
 
 import java.util.List;
 
-/// The offers of a thing as a menu. Its last lines explain the item under the mouse or the keys. An
-/// item that is not possible is grey, but can be reached, so that it can say why.
+/// A context menu with the offers of a subject. Its last lines explain the focused item. An
+/// impossible item is grey but can still get the focus, so that the menu can give the reason.
 public final class OfferMenu extends ContextMenu {
     private final OfferSource source;
     private final Subject thing;
     private final Node owner;
     private final Label explanation = PanelParts.label("", "v-offer-note");
 
-    /// @param owner a form opens beside it
+    /// @param owner the node beside which an offer's form opens
     public OfferMenu(OfferSource source, Subject thing, Node owner) {
         this.source = source;
         this.thing = thing;

@@ -11,9 +11,9 @@ import javafx.scene.Node;
 public interface OfferSource {
     Offers offers();
 
-    /// Runs an offer as it is now, or says why that is not possible.
+    /// Runs the current version of the offer with this id, or reports why it is not possible.
     ///
-    /// @param button a form opens beside it
+    /// @param button the node beside which the offer's form opens
     void run(Subject thing, String id, Node button);
 
     /// Why an offer is not possible, or else its note and its commands.

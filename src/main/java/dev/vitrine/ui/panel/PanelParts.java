@@ -13,7 +13,8 @@ import javafx.scene.layout.Region;
 
 import java.util.Locale;
 
-/// Controls that several panels use. The setters are for FXML: `PanelParts.icon="CLOSE"`.
+/// Factory methods and utilities for controls that several panels use. The setters are for FXML:
+/// `PanelParts.icon="CROSS"`.
 public final class PanelParts {
 
     private PanelParts() {}
@@ -23,7 +24,8 @@ public final class PanelParts {
         return String.join("\u200A", text.toUpperCase(Locale.ROOT).split(""));
     }
 
-    /// Its accessible text is the text in normal letters. To change it, set that.
+    /// A heading in capital letters. Its text is bound to its accessible text, so set that to
+    /// change the heading.
     public static Label heading(String text) {
         Label heading = new Label();
         setHeading(heading, text);
@@ -37,7 +39,7 @@ public final class PanelParts {
         heading.getStyleClass().add(Styles.HEADING);
     }
 
-    /// @param name of a [PanelIcon]
+    /// @param name the name of a [PanelIcon]
     public static void setIcon(Button button, String name) {
         button.setGraphic(PanelIcon.valueOf(name).node());
         button.getStyleClass().add(Styles.ICON);
@@ -49,14 +51,14 @@ public final class PanelParts {
         node.setManaged(shown);
     }
 
-    /// Text in one line.
+    /// A label with a single line.
     public static Label label(String text, String... styles) {
         Label label = new Label(text);
         label.getStyleClass().addAll(styles);
         return label;
     }
 
-    /// Text that wraps.
+    /// A label that wraps its text.
     public static Label text(String text) {
         Label label = new Label(text);
         label.setWrapText(true);
@@ -70,8 +72,8 @@ public final class PanelParts {
         return label;
     }
 
-    /// A button whose text comes from a lesson, a user or Kafka. JavaFX would take its first
-    /// underscore for the sign of a mnemonic, and hide it.
+    /// A button without mnemonic parsing, for a text from a lesson, a user or Kafka. Otherwise
+    /// JavaFX would hide the text's first underscore.
     public static Button button(String text) {
         Button button = new Button(text);
         button.setMnemonicParsing(false);

@@ -31,8 +31,8 @@ public final class PhaseRow extends HBox {
     private static final PseudoClass AHEAD = PseudoClass.getPseudoClass("ahead");
 
     /// @param labels one for each phase that has happened
-    /// @param current the phase on the screen; -1 for none
-    /// @param missing the label of the phase that does not come; empty for none
+    /// @param current the index of the phase on the screen; -1 for none
+    /// @param missing the label of the phase that a stuck episode waits for; empty for none
     private record State(
             long id,
             List<String> labels,
@@ -50,7 +50,7 @@ public final class PhaseRow extends HBox {
     private final Button skip = control();
     private @Nullable State shown;
 
-    /// @param id of the row. Those of its phases end with their numbers
+    /// @param id the id of the row. The id of each phase's button adds the phase's number
     public PhaseRow(String id, EpisodePlayer player) {
         super(4);
         this.player = player;

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.function.DoubleUnaryOperator;
 
-/// A small form above or below a button until the user clicks beside it. It is part of the window's
-/// own scene, so that it looks the same on every desktop.
+/// Shows a small form above or below a button, until the user clicks outside the form. The form is
+/// part of the window's own scene, so that it looks the same on every desktop.
 final class Popover {
     private static final double GAP = 6;
     private static final double EDGE = 8;
@@ -47,7 +47,7 @@ final class Popover {
         private final Region form;
         private double left;
 
-        /// The top of the form for its height.
+        /// Computes the y position of the form from its height.
         private DoubleUnaryOperator top = _ -> 0;
 
         Veil(Region form) {
@@ -75,7 +75,8 @@ final class Popover {
             double width = snapSizeX(Math.min(form.prefWidth(-1), getWidth() - 2 * EDGE));
             double height = snapSizeY(form.prefHeight(width));
             double x = Math.max(EDGE, Math.min(left, getWidth() - width - EDGE));
-            // Of a form that is taller than the window, the buttons stay in sight.
+            // If the form is taller than the window, its top is cut off, so that its buttons stay
+            // visible.
             double y = Math.min(Math.max(0, top.applyAsDouble(height)), getHeight() - height);
             form.resizeRelocate(snapPositionX(x), snapPositionY(y), width, height);
         }
@@ -98,7 +99,9 @@ final class Popover {
         return shown != null;
     }
 
-    /// @return whether something was open
+    /// Closes the form, and gives the focus back to its button.
+    ///
+    /// @return whether a form was open
     boolean hide() {
         Pane open = shown;
         shown = null;

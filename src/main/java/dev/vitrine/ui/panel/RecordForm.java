@@ -56,7 +56,8 @@ final class RecordForm extends AddForm {
         List.of(value, headers).forEach(RecordForm::leaveWithTab);
     }
 
-    /// Otherwise the keyboard could not reach the button.
+    /// Makes Tab move the focus out of the text area. Otherwise the keyboard could not reach the
+    /// button.
     private static void leaveWithTab(TextArea area) {
         area.addEventFilter(
                 KeyEvent.KEY_PRESSED,
@@ -101,7 +102,7 @@ final class RecordForm extends AddForm {
                         .toList());
     }
 
-    /// `trace=17`; a name alone has no value.
+    /// Parses a header such as `trace=17`. A name without `=` has a null value.
     private static HandRecord.Header header(String line) {
         int sign = line.indexOf('=');
         return sign < 0

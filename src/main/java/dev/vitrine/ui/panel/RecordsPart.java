@@ -34,13 +34,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/// The newest records of a partition. They are read when it is selected, when more are committed,
-/// and on request.
+/// The inspector's table of the newest records of a partition. The records are read when the
+/// partition is selected, when more are committed, and on request.
 final class RecordsPart extends VBox {
     /// Minimum time between two reads.
     private static final Duration REREAD = Duration.seconds(1);
 
-    /// The characters that the columns have room for.
+    /// Shorten keys and values to the number of characters that fit their columns.
     private static final DistinctTexts KEYS = DistinctTexts.ofChars(4);
 
     private static final DistinctTexts VALUES = DistinctTexts.ofChars(14);
@@ -118,7 +118,7 @@ final class RecordsPart extends VBox {
             return;
         }
         if (!getChildren().contains(table)) {
-            // Whatever it says is about an older high watermark.
+            // The current message refers to an older high watermark.
             state.setText(say(READING));
         }
         if (!reading && !rests) {
@@ -178,8 +178,8 @@ final class RecordsPart extends VBox {
         }
     }
 
-    /// A marker has no key or value to read. A record that is not committed says so before its
-    /// value.
+    /// The cells of one record. A transaction marker has no readable key or value. A record that is
+    /// not committed has a note before its value.
     private List<String> cells(RecordRow row, ShortRecords texts) {
         TransactionPart part = log == null ? TransactionPart.NONE : TransactionPart.of(log, row);
         String note = "(" + part.word() + ")";

@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// A row that always fits. In a narrow window it takes one step after the other, each of which
-/// shortens a part, and reverts them when there is room.
+/// A row that shrinks to fit its width. It applies a list of steps, each of which shortens or hides
+/// a child, until the content fits. It reverts the steps when there is space again.
 ///
 /// Call [#fit] after changing its content.
 public class ResponsiveRow extends HBox {
@@ -18,13 +18,14 @@ public class ResponsiveRow extends HBox {
         widthProperty().subscribe(this::fit);
     }
 
-    /// @param inOrder what is shortened first comes first; each receives whether it is taken
+    /// @param inOrder the steps, in the order in which they are applied; each receives true to
+    ///   apply it, and false to revert it
     public final void setSteps(List<Consumer<Boolean>> inOrder) {
         steps = List.copyOf(inOrder);
         fit();
     }
 
-    /// Sets steps that each hide a part. The row fits again when the text of one changes.
+    /// Sets steps that each hide one part. The row is fitted again when the text of a part changes.
     public final void hideInOrder(Labeled... parts) {
         List<Consumer<Boolean>> hiding = new ArrayList<>();
         for (Labeled part : parts) {
@@ -34,7 +35,7 @@ public class ResponsiveRow extends HBox {
         setSteps(hiding);
     }
 
-    /// Takes as few steps as needed.
+    /// Applies as few steps as the width requires.
     public final void fit() {
         if (getWidth() <= 0) {
             return;
@@ -51,7 +52,7 @@ public class ResponsiveRow extends HBox {
         }
     }
 
-    /// It fits into any width.
+    /// The row can shrink to any width.
     @Override
     protected double computeMinWidth(double height) {
         return 0;

@@ -15,7 +15,7 @@ import java.util.function.IntConsumer;
 
 /// The menu for runs: switch to another one, save or export the shown one.
 public final class RunMenu extends Menu {
-    /// The runs and the separator below them.
+    /// The items that `show` has added: the runs, their separator, and the note on a full run.
     private final List<MenuItem> choices = new ArrayList<>();
 
     public RunMenu() {

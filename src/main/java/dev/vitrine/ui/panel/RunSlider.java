@@ -38,7 +38,7 @@ public final class RunSlider extends Region {
     /// A click on a dot shows the run this long before its news.
     private static final long BEFORE_NEWS_MS = 2_000;
 
-    /// Problems listed in the tooltip, the newest.
+    /// The maximum number of problems in the tooltip. It lists the newest.
     private static final int TROUBLES_NAMED_MAX = 8;
 
     /// A fork, or news.
@@ -50,7 +50,7 @@ public final class RunSlider extends Region {
     /// A problem and how long it lasted.
     ///
     /// @param toMs [#LASTS] when it is not over
-    /// @param text a few words
+    /// @param text a short label
     public record Trouble(long fromMs, long toMs, String text) {
         public static final long LASTS = Long.MAX_VALUE;
     }
@@ -72,7 +72,8 @@ public final class RunSlider extends Region {
         getChildren().add(slider);
     }
 
-    /// Shows what led to the news, so that Play has something to show.
+    /// Creates the dot for news. A click moves the slider to shortly before the news, so that Play
+    /// shows it happen.
     private Region dot(Mark mark) {
         Region dot = new Region();
         dot.getStyleClass().add("v-time-news");
@@ -133,7 +134,7 @@ public final class RunSlider extends Region {
         lastMs = last;
     }
 
-    /// The mark covers the thumb but lets the mouse through.
+    /// Creates the mark of a fork. It covers the thumb, but lets mouse events through.
     private static Region sign(Mark mark) {
         Region sign = new Region();
         sign.getStyleClass().add("v-time-fork");

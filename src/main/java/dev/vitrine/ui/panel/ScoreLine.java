@@ -19,21 +19,22 @@ import java.util.stream.Stream;
 
 /// The [Score] in one line: `132 sent · 121 stored · 90 read · 0 lost · 0 read twice`.
 ///
-/// The numbers change all the time. So its texts are unmanaged, and each number has the room of its
-/// widest digits. The words move only when a number gets another digit.
+/// The numbers change all the time. So the text nodes are unmanaged, and each number reserves the
+/// width of its widest digits. The labels move only when a number gets another digit.
 public final class ScoreLine extends Region {
     private static final double HEIGHT = 29;
     private static final double SPACE = 4;
     private static final double MARGIN = 4;
 
-    /// How much of it a bar has room for.
+    /// How much of the score is shown, depending on the space in the bar.
     public enum Size {
         WHOLE,
 
         /// Without "0 lost" and "0 read twice".
         WITHOUT_ZEROS,
 
-        /// Only what was lost or read twice; otherwise what was sent and read.
+        /// Only the records that were lost or read twice; if there are none, the records sent and
+        /// read.
         SHORT,
         HIDDEN
     }
@@ -80,7 +81,7 @@ public final class ScoreLine extends Region {
         return text;
     }
 
-    /// @return whether it needs another width
+    /// @return whether the line's width may have changed
     public boolean show(Score next) {
         if (next.equals(score)) {
             return false;
@@ -114,10 +115,10 @@ public final class ScoreLine extends Region {
         return isResized;
     }
 
-    /// It also takes the words of the current language.
+    /// Chooses the counts to show, and updates the labels to the current language.
     ///
-    /// @param all whether it also counts what goes well. Otherwise it shows only records that are
-    ///   lost or read twice
+    /// @param all whether to show all counts. Otherwise only records that are lost or read twice
+    ///   are shown
     public void showDetails(boolean all) {
         showsDetails = all;
         choose();
@@ -170,7 +171,7 @@ public final class ScoreLine extends Region {
                 : super.queryAccessibleAttribute(attribute, parameters);
     }
 
-    /// The texts that take room, from left to right.
+    /// The text nodes that take up width, from left to right.
     private List<Text> inLine() {
         return parts.stream()
                 .filter(part -> part.word.isVisible())

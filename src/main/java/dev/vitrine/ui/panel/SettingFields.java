@@ -17,11 +17,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/// The second page of a form: a field for each of some settings of Kafka.
+/// The second page of a form: a field for each offered Kafka setting.
 final class SettingFields extends GridPane {
     private static final double FIELD_WIDTH = 120;
 
-    /// An empty value stands for the default.
+    /// Suppliers of the entered values, by setting name. An empty value stands for the default.
     private final Map<String, Supplier<String>> values = new LinkedHashMap<>();
 
     /// @param id prefix of the fields' ids

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/// Three fields that choose one setting and its values, and a line that says what is wrong with
-/// them.
+/// Three fields that choose an owner, one of its settings and the values, and a label for
+/// validation errors.
 @SuppressWarnings("NullAway.Init")
 public final class SettingPicker extends GridPane {
     @FXML private ChoiceField whose;
@@ -61,7 +61,8 @@ public final class SettingPicker extends GridPane {
         reject("");
     }
 
-    /// The setting with its values. Empty if something is wrong, which the picker then shows.
+    /// The entered setting with its values. Empty if the input is invalid; the picker then shows
+    /// the error.
     public Optional<ChangeableSetting> read() {
         try {
             reject("");

@@ -97,7 +97,7 @@ final class SettingsPart extends VBox {
         more.managedProperty().bind(more.textProperty().isNotEmpty());
     }
 
-    /// Whose settings a subject has; null for none.
+    /// The owner of a subject's settings; null for none.
     static @Nullable Owner ownerOf(@Nullable Subject subject) {
         return switch (subject) {
             case Subject.OfNode(int node) -> new Owner.Broker(node);

@@ -19,7 +19,7 @@ public final class SidesControls extends HBox {
         Fxml.load("sides-controls.fxml", this);
     }
 
-    /// @param form opens beside the given button
+    /// @param form opens the form beside the button that it receives
     public void onChange(Consumer<Node> form) {
         change.setOnAction(event -> form.accept(change));
     }

@@ -48,7 +48,8 @@ final class TableGrid extends VBox {
         onRow = row -> onSelect.accept(subjects.get(row));
     }
 
-    /// @param onRow gets the number of that row in place of its subject
+    /// @param onRow gets the index of a row whose name is pressed; replaces the callback of
+    ///   `setOnSelect`
     void setOnRow(IntConsumer onRow) {
         this.onRow = onRow;
     }
@@ -100,8 +101,9 @@ final class TableGrid extends VBox {
         }
     }
 
-    /// With two columns, the second one has two thirds. Otherwise the last column is the widest if
-    /// it has texts, and the first one if it has numbers.
+    /// The width of a column, in percent. With two columns, the second has about two thirds.
+    /// Otherwise the last column is the widest if it has texts, and the first column if the last
+    /// has numbers.
     private double share(int column) {
         if (columns.size() == 2) {
             return column == 0 ? 36 : 64;

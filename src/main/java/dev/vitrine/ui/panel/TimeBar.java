@@ -37,7 +37,7 @@ import java.util.Locale;
 /// slider does not move.
 @SuppressWarnings("NullAway.Init")
 public final class TimeBar extends HBox {
-    /// A narrower bar has no room for the state.
+    /// The minimum width of the bar for showing the label LIVE, PAUSED or PAST.
     private static final double WHOLE_FROM = 600;
 
     /// The speeds that can be chosen, as real seconds per second of the cluster.
@@ -46,7 +46,7 @@ public final class TimeBar extends HBox {
     private static final double SPAN_HEIGHT = 3;
     private static final double SPAN_GAP = 4;
 
-    /// Runs what the bar requests.
+    /// Callbacks for the bar's controls.
     public interface Actions {
         /// Pauses or resumes the cluster. In the past it plays the recording, or stops that.
         void togglePause();
@@ -84,7 +84,7 @@ public final class TimeBar extends HBox {
     /// The state of the time bar.
     ///
     /// @param past whether the past is shown
-    /// @param playing whether it is played
+    /// @param playing whether the past is being played
     /// @param over whether the run comes from a file
     /// @param firstMs time of the run's first event
     /// @param lastMs the run's current time
@@ -93,7 +93,7 @@ public final class TimeBar extends HBox {
     /// @param runs oldest first
     /// @param marks forks of the shown run
     /// @param troubles problems of the shown run
-    /// @param news its failovers, rebalances, refusals and losses
+    /// @param news failovers, rebalances, refusals and losses of the shown run
     public record State(
             boolean paused,
             int slowdown,
@@ -146,7 +146,8 @@ public final class TimeBar extends HBox {
     private long spanToMs;
     private Runnable onAnotherRun = () -> {};
 
-    /// Whether the slider moves with the run, not by the user.
+    /// True while the code moves the slider, so that the listener does not treat it as the user's
+    /// input.
     private boolean following;
 
     public TimeBar(Actions actions) {
@@ -172,7 +173,7 @@ public final class TimeBar extends HBox {
         showPlaying(false);
     }
 
-    /// What can be done with the whole run.
+    /// The menu items that apply to the whole run.
     public List<MenuItem> runItems() {
         return List.of(saveActions, sides, run);
     }
@@ -317,7 +318,7 @@ public final class TimeBar extends HBox {
         layoutSpan();
     }
 
-    /// Shows all texts with values again, in another language.
+    /// Updates the texts that contain values, after a change of language.
     public void renew() {
         pace.getItems().clear();
         pace();
@@ -357,7 +358,7 @@ public final class TimeBar extends HBox {
         following = false;
     }
 
-    /// Nobody can pause, fork or repeat a cluster that is only watched.
+    /// Hides the controls that pause, fork or repeat the run, if the cluster is only watched.
     public void setWatched(boolean isWatched) {
         List.of(pause, pace, fork).forEach(each -> PanelParts.show(each, !isWatched));
         List.of(sides, saveActions).forEach(each -> each.setVisible(!isWatched));

@@ -14,7 +14,8 @@ import javafx.scene.layout.VBox;
 
 import java.util.List;
 
-/// Says what is not saved, and why: as a notice, or as a question before that work is lost.
+/// Lists the work that could not be saved, with the reasons. It appears as a notice, or as a
+/// question before that work is lost.
 @SuppressWarnings("NullAway.Init")
 public final class UnsavedSheet extends VBox {
 
@@ -36,7 +37,7 @@ public final class UnsavedSheet extends VBox {
         button.setOnAction(_ -> action.run());
     }
 
-    /// Stands in the upper right corner, and the rest of the window goes on working.
+    /// Creates the notice. It appears in the upper right corner, and does not block the window.
     public static UnsavedSheet notice(
             List<String> failures, Runnable onRetry, Runnable onElsewhere, Runnable onClose) {
         UnsavedSheet sheet = new UnsavedSheet("unsaved", failures, onElsewhere);
@@ -54,7 +55,7 @@ public final class UnsavedSheet extends VBox {
         return sheet;
     }
 
-    /// Gives the focus to the answer that loses nothing.
+    /// Gives the focus to the button that discards nothing.
     public void focusKeep() {
         applyCss();
         first.requestFocus();

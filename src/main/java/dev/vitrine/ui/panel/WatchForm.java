@@ -45,7 +45,8 @@ final class WatchForm extends AddForm {
         }
     }
 
-    /// Windows copies a path with quotes.
+    /// The entered target. Quotes are removed from the path, because Windows copies a path with
+    /// quotes.
     Target entered() {
         String file = config.getText().replace("\"", "").strip();
         return new Target(

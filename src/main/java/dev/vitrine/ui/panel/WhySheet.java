@@ -15,8 +15,8 @@ import javafx.scene.layout.VBox;
 
 import java.util.List;
 
-/// What led to a sentence on the stage, from the first cause on. It covers a lesson, which stays
-/// where it is.
+/// A sheet that lists the changes that led to the sentence on the stage, from the first cause on.
+/// It covers a lesson without leaving it.
 public final class WhySheet extends VBox {
     private static final double TEXT_WIDTH = 640;
     private static final double GAP = 10;

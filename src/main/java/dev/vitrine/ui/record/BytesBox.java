@@ -19,7 +19,8 @@ import javafx.scene.layout.VBox;
 import java.util.Locale;
 import java.util.Map;
 
-/// Shows a key, a value or the headers: one page of one form, with buttons for the others.
+/// Shows a key, a value or the headers, one page at a time. Buttons switch between the pages and
+/// between formats such as text and hex.
 @SuppressWarnings("NullAway.Init")
 final class BytesBox extends VBox {
     @FXML private Label heading;
@@ -39,9 +40,9 @@ final class BytesBox extends VBox {
     private RecordQuery query = new RecordQuery("");
     private int page;
 
-    /// @param id prefix of all ids in it
+    /// @param id prefix of the ids of its controls
     /// @param title in English
-    /// @param wraps whether a long line goes on below
+    /// @param wraps whether long lines wrap
     BytesBox(String id, String title, boolean wraps, Runnable onCopied) {
         this.title = title;
         this.onCopied = onCopied;
@@ -60,7 +61,7 @@ final class BytesBox extends VBox {
         copy.setOnAction(event -> copy());
     }
 
-    /// @param found is selected where it occurs first
+    /// @param found the search query; its first match is selected
     void show(ShownBytes bytes, RecordQuery found) {
         query = found;
         heading.setAccessibleText(say(title));

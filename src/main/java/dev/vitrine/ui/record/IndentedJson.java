@@ -15,7 +15,8 @@ final class IndentedJson {
     /// Deeper parts stay on one line.
     static final int INDENTS_MAX = 20;
 
-    /// A text that is deeper, or that would become longer, is not indented.
+    /// A text that is nested deeper, or whose result would be longer than `CHARS_MAX`, is not
+    /// indented.
     static final int DEPTH_MAX = 100_000;
 
     static final int CHARS_MAX = 8_000_000;
@@ -43,7 +44,7 @@ final class IndentedJson {
         this.text = text;
     }
 
-    /// Null unless the text is one object or one array.
+    /// The indented text; null unless the text is one JSON object or array within the limits.
     static @Nullable String of(String text) {
         return isJson(text) ? new IndentedJson(text).indent() : null;
     }

@@ -9,22 +9,23 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 
-/// A text in pieces that JavaFX lays out at once. It has at least one page.
+/// A text divided into pages, each small enough for JavaFX to lay out at once. There is at least
+/// one page.
 sealed interface Pages {
     int count();
 
     String page(int number);
 
-    /// What a page shows of the whole, in a sentence.
+    /// A label with the range of characters or bytes that a page shows.
     String extent(int number);
 
-    /// All of it, to be copied.
+    /// The text of all pages, for the clipboard.
     String whole();
 
-    /// The first page that has what was searched for; 0 if none has it.
+    /// The first page with a match of the query; 0 if there is no match.
     int pageOf(RecordQuery query);
 
-    /// @param starts where each page begins, and at last where the text ends
+    /// @param starts the index at which each page begins, followed by the length of the text
     record OfText(String whole, List<Integer> starts) implements Pages {
         static final int CHARS_MAX = 6_000;
         static final int LINES_MAX = 200;
@@ -83,7 +84,8 @@ sealed interface Pages {
         }
     }
 
-    /// Lines with a position, hexadecimal digits, and the letters among the bytes.
+    /// A hex dump: each line has a position, the bytes in hexadecimal, and their printable
+    /// characters.
     @SuppressWarnings("ArrayRecordComponent") // Nobody compares pages.
     record OfBytes(byte[] bytes) implements Pages {
         static final int BYTES_MAX = 1_024;

@@ -16,9 +16,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/// All that a record has beside its key, its value and its headers, as text.
+/// Formats the metadata of a record as text: everything except its key, its value and its headers.
 ///
-/// @param zone of the time
+/// @param zone the time zone for the timestamp
 record RecordFacts(RecordPlace place, LoggedRecord record, ZoneId zone) {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSS", Locale.ROOT);
@@ -38,9 +38,9 @@ record RecordFacts(RecordPlace place, LoggedRecord record, ZoneId zone) {
         return say("%s {byte|bytes}", NumberFormats.grouped(count));
     }
 
-    /// One line for each fact.
+    /// One line for each item of metadata.
     ///
-    /// @param part of the record at the moment of the snapshot
+    /// @param part the record's role in a transaction at the moment of the snapshot
     String lines(Snapshot snapshot, TransactionPart part) {
         LoggedRecord.Batch batch = record.batch();
         List<String> lines = new ArrayList<>();

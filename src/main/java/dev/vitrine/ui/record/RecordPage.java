@@ -25,7 +25,8 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 
-/// One record with all that it has. Its fate follows the moment that is shown.
+/// Shows one record with its key, value, headers and metadata. The label with the record's fate is
+/// updated for the moment that is shown.
 @SuppressWarnings("NullAway.Init")
 final class RecordPage extends VBox {
     @FXML private Label title;
@@ -68,7 +69,7 @@ final class RecordPage extends VBox {
         scroll.setVisible(false);
     }
 
-    /// @param found is selected in the record
+    /// @param found the search query; its match in the record is selected
     void show(WholeRecord record, RecordQuery found) {
         shown = record;
         showTitle(record.place());

@@ -39,9 +39,9 @@ import java.util.Optional;
 public final class RecordPanel extends VBox {
     private static final int KIB = 1_024;
 
-    /// What its buttons ask of the window.
+    /// Callbacks from the panel to the window.
     public interface Listener {
-        /// A record is shown from now on.
+        /// Called when the panel begins to show a record.
         void onRecord(RecordPlace place);
 
         void onShowInLogs(RecordPlace place);
@@ -137,7 +137,8 @@ public final class RecordPanel extends VBox {
                 });
     }
 
-    /// A recording leaves out large batches, but the brokers may still have them.
+    /// The sources to try, in order: the shown moment, then the running cluster. A recording leaves
+    /// out large batches, but the brokers may still have them.
     private List<RecordLookup> lookups(RunData data, String topic) {
         Recording recording = run.travel().recording();
         Snapshot shown = run.model().snapshot();
@@ -193,7 +194,8 @@ public final class RecordPanel extends VBox {
         PanelParts.show(toLogs, isRecord);
     }
 
-    /// Takes the snapshot that is shown. The present may have a record that the past lacked.
+    /// Updates the record for the shown snapshot. Reads a missing record again if the shown run has
+    /// changed, because the present may have a record that the past lacked.
     public void follow(Snapshot snapshot) {
         if (place == null) {
             return;
@@ -205,7 +207,7 @@ public final class RecordPanel extends VBox {
         }
     }
 
-    /// The panel was closed. It stops reading.
+    /// Cancels the search and ignores pending reads. Call it when the panel is closed.
     public void stop() {
         asked++;
         search.cancel();

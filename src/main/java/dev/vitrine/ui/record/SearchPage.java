@@ -54,7 +54,7 @@ final class SearchPage extends VBox {
     private final PauseTransition pause = new PauseTransition(PAUSE);
     private @Nullable RecordSearch running;
 
-    /// What the listed records have.
+    /// The query that the listed records match.
     private RecordQuery found = new RecordQuery("");
 
     SearchPage(RunView run, Commands commands, BiConsumer<RecordPlace, RecordQuery> onHit) {
@@ -77,14 +77,14 @@ final class SearchPage extends VBox {
         LiveText.onChange(this, () -> state.setText(""));
     }
 
-    /// Searches a topic for the words that were entered last.
+    /// Searches a topic with the query that was entered last.
     void open(String name) {
         topic.offer(this::topics, name);
         search();
         words.requestFocus();
     }
 
-    /// Comes back from a hit.
+    /// Gives the focus back to the list when the user returns from a hit.
     void resume() {
         hits.requestFocus();
     }
@@ -133,7 +133,8 @@ final class SearchPage extends VBox {
                 });
     }
 
-    /// A record that `read_committed` hides says so.
+    /// The prefix for a record that `read_committed` hides, such as an aborted one; otherwise
+    /// empty.
     private String note(Hit hit) {
         RecordPlace place = hit.place();
         PartitionView partition =

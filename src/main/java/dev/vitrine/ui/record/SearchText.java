@@ -14,12 +14,12 @@ import java.util.List;
 final class SearchText {
     private static final long MEGABYTE = 1_000_000;
 
-    /// The partitions that are named as unread.
+    /// The maximum number of unread partitions that the text names.
     private static final int NAMED_MAX = 5;
 
     private SearchText() {}
 
-    /// What was found, and what was left out.
+    /// The summary of a search: the number of hits, and the records that were not searched.
     static String of(RecordSearch.Result result) {
         List<String> sentences = new ArrayList<>();
         String records = NumberFormats.grouped(result.records());
@@ -53,7 +53,7 @@ final class SearchText {
         return String.join(" ", sentences);
     }
 
-    /// Where a hit is, and its key.
+    /// The partition, offset and key of a hit.
     static String place(RecordSearch.Hit hit) {
         RecordRow row = hit.row();
         return say("%s, offset %s", hit.place().id(), NumberFormats.grouped(row.offset()))
@@ -61,7 +61,7 @@ final class SearchText {
                 + (RecordText.hasKey(row) ? say("key %s", row.key()) : say("no key"));
     }
 
-    /// What was found in it.
+    /// The matching excerpt of a hit's value or header, or else its value.
     static String content(RecordSearch.Hit hit) {
         String excerpt = hit.match().excerpt();
         return switch (hit.match().part()) {

@@ -18,7 +18,7 @@ public final class SelectableText extends Region {
 
     private final TextArea area = new TextArea();
 
-    /// Has the same text, to measure it.
+    /// A text node with the same content as the area, for measuring its size.
     private final Text ruler = new Text();
 
     public SelectableText() {
@@ -32,7 +32,7 @@ public final class SelectableText extends Region {
         setMinHeight(USE_PREF_SIZE);
     }
 
-    /// The same text keeps its selection.
+    /// Sets the text. An unchanged text keeps its selection.
     void show(String text) {
         if (!text.equals(ruler.getText())) {
             ruler.setText(text);

@@ -17,13 +17,14 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-/// A key, a value or the headers of a record. Bytes do not say what they are, so they can have
-/// several forms. Creating a large one takes too long for the JavaFX thread.
+/// A key, a value or the headers of a record, prepared for display. Bytes have no declared type, so
+/// they can have several forms, such as JSON, text and hex. Creating a large instance takes too
+/// long for the JavaFX thread.
 ///
-/// @param note its size, or why there is nothing to show
-/// @param forms the most likely one first; empty if there is nothing to show
+/// @param note the size, or the reason why there is nothing to show
+/// @param forms the most likely form first; empty if there is nothing to show
 record ShownBytes(Message note, List<Form> forms) {
-    /// @param name in English, or that of a type
+    /// @param name the English name of the form, or the name of a number type
     record Form(String name, Pages pages) {}
 
     static ShownBytes ofKey(@Nullable Payload key) {
@@ -92,7 +93,7 @@ record ShownBytes(Message note, List<Form> forms) {
                         NumberFormats.grouped(payload.head().remaining()), size);
     }
 
-    /// One line for each.
+    /// The headers as text, one line for each.
     static ShownBytes ofHeaders(List<LoggedRecord.Header> headers) {
         if (headers.isEmpty()) {
             return new ShownBytes(Message.of("no headers"), List.of());

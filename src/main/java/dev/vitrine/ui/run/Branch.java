@@ -12,24 +12,25 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/// A run: the current one, or an earlier one that is kept. On the JavaFX thread.
+/// One run in the tree of forks: the current run, or an earlier one that is kept. Use it only on
+/// the JavaFX thread.
 public final class Branch {
     /// The moment of another run from which this one was forked.
     ///
     /// @param ms in that run's time
     public record Origin(Branch branch, long ms) {
-        /// `00:23`
+        /// The time of the fork since the start of the origin's run, such as `00:23`.
         public String clock() {
             return NumberFormats.minutes(ms - branch.recording.firstMs(), 0);
         }
     }
 
-    /// What is needed to replay a run.
+    /// The inputs that are needed to replay a run.
     ///
-    /// @param topology the cluster that it started with
+    /// @param topology the cluster that the run started with
     /// @param lesson null for free play
-    /// @param actionLog the user's actions since then
-    /// @param sides how its two clusters differ; null for one cluster
+    /// @param actionLog the user's actions since the start
+    /// @param sides how the run's two clusters differ; null for one cluster
     public record Script(
             Topology topology,
             @Nullable Lesson lesson,
@@ -37,7 +38,8 @@ public final class Branch {
             ActionLog actionLog,
             @Nullable SideBySide sides) {
 
-        /// Without the lesson. The log has the actions that made its topics and clients.
+        /// A copy without the lesson, and without initial topics and clients. The action log has
+        /// the actions that create them.
         public Script asFreePlay() {
             Topology empty =
                     new Topology(
@@ -89,9 +91,9 @@ public final class Branch {
         script = its;
     }
 
-    /// The replay has reached the moment of the fork; from here on the run is new.
+    /// Records that the replay has reached the moment of the fork; from here on the run is new.
     ///
-    /// @param difference from the original run at that moment, in a sentence
+    /// @param difference a sentence on how the state differs from the original run at that moment
     void replayed(long ms, String difference) {
         replayedMs = ms;
         remark = difference;

@@ -24,17 +24,18 @@ import java.util.stream.Collectors;
 ///                          └─ run 3 ───►
 /// ```
 public final class Branches {
-    /// Differences between a fork and its original run that are listed.
+    /// The maximum number of listed differences between a fork and its original run.
     private static final int DIFFERENCES_SHOWN = 4;
 
-    /// Runs that are kept. A further run replaces the oldest one, unless it was forked from that.
+    /// The maximum number of runs that are kept. A further run replaces the oldest run, or the
+    /// second oldest if it was forked from the oldest.
     static final int BRANCHES_MAX = 4;
 
     private final Consumer<Recording> letGo;
     private final List<Branch> all = new ArrayList<>();
     private Branch shown;
 
-    /// What the time bar shows. Cached, because the time bar reads it in each frame.
+    /// The runs for the time bar. Cached, because the time bar reads them in each frame.
     private List<Run> runs = List.of();
 
     private List<Mark> marks = List.of();
@@ -83,7 +84,7 @@ public final class Branches {
         return all.stream().filter(each -> each.number() == number).findFirst().orElse(null);
     }
 
-    /// Updates what the time bar shows.
+    /// Recomputes the cached runs and marks for the time bar.
     private void changed() {
         runs = all.stream().map(this::describe).toList();
         List<Mark> partings = new ArrayList<>();
@@ -140,10 +141,10 @@ public final class Branches {
         all.forEach(each -> each.recording().close());
     }
 
-    /// The running fork has replayed the actions of its origin.
+    /// Records that the running fork has replayed the actions of its origin.
     ///
-    /// @param differences between its state and that of the origin, as sentences
-    /// @return what to tell the user
+    /// @param differences between the fork's state and the origin's, as sentences
+    /// @return the message for the user
     public String replayed(Branch.Origin origin, long nowMs, List<String> differences) {
         String listed =
                 differences.stream().limit(DIFFERENCES_SHOWN).collect(Collectors.joining(" "));

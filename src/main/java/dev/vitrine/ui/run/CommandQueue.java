@@ -15,24 +15,25 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// The user's commands to one cluster. Each one begins when the one before has ended. All methods
-/// are for the JavaFX thread.
+/// Queues the user's commands to one cluster. Each command begins when the previous one has ended.
+/// All methods are for the JavaFX thread.
 ///
-/// There is one exception. A command can wait for the cluster without end: a broker does not stop
-/// while time is paused, and no topic is created without a controller. So a command that can end
-/// such a wait may pass a slow one.
+/// There is one exception. A command can wait for the cluster forever: a broker does not stop while
+/// time is paused, and no topic is created without a controller. So a command that can end such a
+/// wait may overtake a slow command.
 final class CommandQueue {
 
     /// A command that takes longer counts as slow.
     static final long SLOW_MS = 1_000;
 
-    /// The most commands that wait. A held key reaches this after some seconds.
+    /// The maximum number of waiting commands. A key that is held down reaches this after some
+    /// seconds.
     static final int WAITING_MAX = 100;
 
     enum Order {
         STRICT,
 
-        /// For time, faults and repairs.
+        /// May overtake a slow command. For commands that control time, and for faults and repairs.
         PASSES_SLOW
     }
 
@@ -106,8 +107,8 @@ final class CommandQueue {
                 });
     }
 
-    /// The cluster ends. All commands fail with a [CancellationException], and those that wait
-    /// never begin.
+    /// Fails all commands with a [CancellationException], because the cluster ends. Waiting
+    /// commands never begin.
     void cancel() {
         List<Command<?>> all = Stream.concat(running.stream(), waiting.stream()).toList();
         waiting.clear();

@@ -41,7 +41,7 @@ public final class CurrentSession {
 
     private Supplier<Optional<String>> guard = Optional::empty;
 
-    /// Commands read it in the background.
+    /// Volatile, because commands read it on background threads.
     private volatile @Nullable Session session;
 
     public CurrentSession(Commands commands, Notifications notifications, TimeTravel travel) {
@@ -69,7 +69,7 @@ public final class CurrentSession {
         return travel.isPast() ? Optional.empty() : Optional.ofNullable(session);
     }
 
-    /// @param guard gives a sentence while the shown view refuses all commands
+    /// @param guard returns the reason while the shown view refuses all commands; otherwise empty
     public void setGuard(Supplier<Optional<String>> guard) {
         this.guard = guard;
     }
@@ -80,17 +80,19 @@ public final class CurrentSession {
         undo.forget();
     }
 
-    /// Runs a command, and shows why if that fails or is not possible now.
+    /// Runs a command. Shows an error if the command fails or is not possible now.
     public void command(Consumer<Session> action) {
         showFailure(attempt(action));
     }
 
-    /// The same for a command that controls the time. It may pass a slow command.
+    /// Runs a command that controls the time, and shows a failure. The command may overtake a slow
+    /// command.
     public void controlTime(Consumer<Session> action) {
         showFailure(attempt(Order.PASSES_SLOW, action));
     }
 
-    /// A user who has left a cluster has no use for its failures.
+    /// Shows the error of a failed command. Cancellations are ignored, because the user has left
+    /// that cluster.
     private void showFailure(CompletableFuture<?> of) {
         Futures.whenDone(
                 of,
@@ -101,7 +103,7 @@ public final class CurrentSession {
                 });
     }
 
-    /// Passes on the session at once if it accepts commands now. Otherwise shows the reason.
+    /// Calls `then` at once if the session accepts commands now. Otherwise shows the reason.
     public void whenReady(Consumer<Session> then) {
         ready().ifPresentOrElse(then, () -> notifications.error(rejection()));
     }
@@ -138,7 +140,8 @@ public final class CurrentSession {
         showFailure(attempt(name, action, back));
     }
 
-    /// The same for a fault or a repair. It may pass a slow command.
+    /// Runs a fault or a repair that can be undone, and shows a failure. The command may overtake a
+    /// slow command.
     public void changeFaults(String name, Consumer<Session> action, Undo.Step back) {
         travel.episodes().act();
         CompletableFuture<Session> done = attempt(Order.PASSES_SLOW, action);
@@ -191,7 +194,7 @@ public final class CurrentSession {
         notifications.error(sentence);
     }
 
-    /// The name of the action that [#undo] takes back; empty for none.
+    /// The action that [#undo] takes back; its name is empty if there is none.
     public ReadOnlyObjectProperty<Undo.Newest> newestActionProperty() {
         return undo.newestProperty();
     }
@@ -238,7 +241,7 @@ public final class CurrentSession {
         }
     }
 
-    /// Reads something from the session.
+    /// Runs a query on the session in the background.
     ///
     /// @return completes on the JavaFX thread, with `otherwise` when there is no session
     public <T> CompletableFuture<T> ask(Function<Session, T> question, T otherwise) {
@@ -248,7 +251,7 @@ public final class CurrentSession {
                 : commands.ask(() -> question.apply(now));
     }
 
-    /// Passes on the snapshot that is shown now.
+    /// Passes the shown snapshot to the session, unless the past is shown.
     public void observe(Snapshot snapshot) {
         controls().ifPresent(now -> now.observe(snapshot));
     }

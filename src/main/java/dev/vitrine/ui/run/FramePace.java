@@ -2,10 +2,11 @@ package dev.vitrine.ui.run;
 
 /// Decides in which frames of the screen a [RunView] is updated. On the JavaFX thread.
 public final class FramePace {
-    /// 33 frames a second.
+    /// The update period while frames are saved: 33 updates a second.
     private static final long SAVING_NANOS = 30_000_000;
 
-    /// A hidden window still records its run, and lessons wait for its frames.
+    /// The update period of a hidden window. Such a window still records its run, and lessons wait
+    /// for its frames.
     private static final long HIDDEN_NANOS = 200_000_000;
 
     private boolean isSaving;
@@ -20,8 +21,8 @@ public final class FramePace {
         this.isHidden = isHidden;
     }
 
-    /// The periods do not depend on the last update. So two views use the same frames, and a late
-    /// frame does not delay the next ones.
+    /// Whether a new period has begun since the last update. The periods are fixed intervals of the
+    /// clock, so two views use the same frames, and a late frame does not delay the next ones.
     ///
     /// @param lastNanos the time of the last frame with an update
     public boolean isDue(long lastNanos, long nowNanos) {

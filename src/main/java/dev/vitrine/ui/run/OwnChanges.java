@@ -4,18 +4,19 @@ import dev.vitrine.lesson.Action;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.run.action.ActionLog;
 
-/// Whether the user has changed a cluster while all panels were shown. What a student does in the
-/// lesson view is part of the lesson. On the JavaFX thread.
+/// Tracks whether the user has changed a cluster while all panels were shown. Actions in the lesson
+/// view are part of the lesson, and do not count. Use it only on the JavaFX thread.
 public final class OwnChanges {
     private final ActionLog log;
     private boolean isExploring;
 
-    /// The user's actions when the layout last changed.
+    /// The number of the user's actions when the layout last changed.
     private long before;
 
     private boolean hadChanged;
 
-    /// A tool that had ended by then belongs to the lesson.
+    /// The time of the last snapshot in the lesson view. A tool that had ended by then belongs to
+    /// the lesson.
     private long inLessonUntilMs = Long.MIN_VALUE;
 
     public OwnChanges(ActionLog log, boolean isExploring) {
@@ -29,9 +30,10 @@ public final class OwnChanges {
         isExploring = now;
     }
 
-    /// The console and the user's programs do not appear in the log of actions.
+    /// Looks for changes by the console and by the user's programs, which do not appear in the
+    /// action log.
     ///
-    /// @return whether it has found the first change
+    /// @return whether this call has found the first change
     public boolean observe(Snapshot now) {
         if (hadChanged) {
             return false;

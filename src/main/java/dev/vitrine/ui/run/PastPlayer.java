@@ -12,17 +12,20 @@ public final class PastPlayer {
     /// How many times slower than the cluster a replay is.
     private static final long SLOWER = 4;
 
-    /// How long the way from one moment to the next is shown, however short or long it was.
+    /// The minimum and the maximum playing time from one moment to the next, however long the
+    /// interval was in the cluster.
     private static final long LEG_MS_MIN = 1_200;
 
     private static final long LEG_MS_MAX = 3_000;
 
-    /// What a replay shows before its first moment and after its last one, in the cluster's time.
+    /// How much of the cluster's time a replay shows before its first moment and after its last
+    /// one.
     private static final long BEFORE_MS = 300;
 
     private static final long AFTER_MS = 700;
 
-    /// After a slow frame the picture does not jump further than this.
+    /// The maximum time that one frame advances, so that the picture does not jump after a slow
+    /// frame.
     private static final long FRAME_MS_MAX = 250;
 
     /// How far the past is played ahead of the picture of an episode.
@@ -51,7 +54,8 @@ public final class PastPlayer {
         return isPlaying() && !legs.isEmpty();
     }
 
-    /// Plays from the shown moment, or stops. At its end, a run that is over begins again.
+    /// Plays from the shown moment, or stops. If an ended run is shown at its end, it plays from
+    /// its beginning.
     public void toggle() {
         boolean starts = !isPlaying() && travel.isPast();
         legs.clear();
@@ -65,8 +69,8 @@ public final class PastPlayer {
         }
     }
 
-    /// Shows each of these moments long enough to see it. If the present was shown, it is again
-    /// afterwards.
+    /// Replays these moments slowly enough to see each one. Returns to the present afterwards, if
+    /// the present was shown before.
     ///
     /// @param moments in the cluster's time; at least one
     public void replay(SortedSet<Long> moments) {
@@ -103,8 +107,9 @@ public final class PastPlayer {
         }
     }
 
-    /// An episode needs to know its next phases. Long steps keep the two reads of the recording
-    /// from disturbing each other.
+    /// Keeps the played time ahead of an episode's picture, because the episode needs to know its
+    /// next phases. It advances in long steps, so that the two reads of the recording do not
+    /// disturb each other.
     private void stayAhead() {
         long pictureMs = travel.episodes().shown().nowMs();
         if (shownMs < pictureMs + AHEAD_MS / 2) {

@@ -22,8 +22,8 @@ import java.util.function.ObjLongConsumer;
 
 /// Updates a [RunView] once a frame: reads the new events, applies them, shows one snapshot.
 final class Pulse extends AnimationTimer {
-    /// Events that are buffered for a slow window. Beyond this, requests are dropped and the
-    /// picture says "sampled".
+    /// The maximum number of events that are buffered for a slow window. Beyond this, request
+    /// events are dropped and the picture says "sampled".
     private static final int EVENTS_MAX = 50_000;
 
     /// How long after the last event something may still move in the picture.
@@ -104,7 +104,7 @@ final class Pulse extends AnimationTimer {
         dropped = 0;
     }
 
-    /// @param clock the engine's
+    /// @param clock the engine's clock
     void follow(Clock clock) {
         this.clock = clock;
     }
@@ -178,12 +178,12 @@ final class Pulse extends AnimationTimer {
         }
     }
 
-    /// The current state, whatever is shown.
+    /// The last snapshot of the live run, even while the past is shown.
     Snapshot now() {
         return snapshot;
     }
 
-    /// The state after the last frame's events, also if no picture needed it.
+    /// The state after the last frame's events. Computes a snapshot if none was drawn for them.
     Snapshot newest() {
         return hasEvents ? projector.snapshot() : snapshot;
     }
@@ -217,7 +217,8 @@ final class Pulse extends AnimationTimer {
         }
     }
 
-    /// After a bug in a fold, the other events must still be applied, and each only once.
+    /// Records and applies one event. An exception from a bug in a fold is only reported, so that
+    /// the other events are still applied, and each only once.
     private void apply(Event event) {
         try {
             travel.add(event);

@@ -19,15 +19,15 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.function.Supplier;
 
-/// The problems and news of the shown run, and navigation to their start. Later problems are known
-/// too while an earlier moment is shown.
+/// The problems and news of the shown run, and navigation to their start. Later problems stay
+/// listed while an earlier moment is shown.
 public final class RunIncidents {
     private final TimeTravel travel;
     private final Supplier<Snapshot> now;
     private final WindowModel model;
     private final Notifications notifications;
 
-    /// The newest news that have a mark.
+    /// The maximum number of news with a mark on the slider. The newest get the marks.
     private static final int NEWS_MAX = 100;
 
     private final NewsFeed feed = new NewsFeed();

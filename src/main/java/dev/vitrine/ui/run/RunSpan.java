@@ -8,12 +8,13 @@ import dev.vitrine.run.RecordedRun;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A part of the running run, such as one step of a lesson.
+/// A time interval of the live run, such as one step of a lesson.
 public record RunSpan(Mark from, Mark to) {
     /// The least time between two moments that are read, in the cluster's time.
     private static final long GAP_MS_MIN = 40;
 
-    /// The moments of a longer span are further apart.
+    /// The maximum number of intervals between the moments that are read. The moments of a longer
+    /// span are further apart.
     static final int GAPS_MAX = 200;
 
     /// An exact point of the run. A time alone is not exact: while time stands still, the last
@@ -21,7 +22,7 @@ public record RunSpan(Mark from, Mark to) {
     ///
     /// @param events how many events were recorded
     /// @param faults the lasting faults that were active, which a recording does not have
-    /// @param rightEvents how many of a second cluster were recorded; 0 for none
+    /// @param rightEvents how many events of a second cluster were recorded; 0 for none
     public record Mark(long ms, long events, List<Fault> faults, long rightEvents) {
         public Mark(long ms, long events, List<Fault> faults) {
             this(ms, events, faults, 0);
@@ -45,7 +46,7 @@ public record RunSpan(Mark from, Mark to) {
         return to.ms() - from.ms();
     }
 
-    /// Only the last moment.
+    /// An empty span at the end of this span.
     public RunSpan end() {
         return new RunSpan(to, to);
     }
@@ -54,7 +55,8 @@ public record RunSpan(Mark from, Mark to) {
         return from.equals(to);
     }
 
-    /// Moments at equal distances, with the first and the last one. Slow.
+    /// Computes the moments of this span at equal intervals, including the first and the last. This
+    /// is slow.
     public List<RecordedMoment> read(Recording recording) {
         RecordedRun run = new RecordedRun(recording);
         List<RecordedMoment> moments = new ArrayList<>();

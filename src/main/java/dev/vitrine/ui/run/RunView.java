@@ -48,7 +48,7 @@ import java.util.function.Consumer;
 /// a recorded run:  show(run)
 /// ```
 public final class RunView implements AutoCloseable {
-    /// The parts of a window that show the same run.
+    /// Callbacks for the parts of a window that show the same run.
     public interface Listener {
         /// A frame of the screen begins.
         void onFrame(long frameMs);
@@ -68,7 +68,7 @@ public final class RunView implements AutoCloseable {
         void onAnotherRun();
     }
 
-    /// The controls at the bottom of the stage.
+    /// The height of the controls at the bottom of the stage.
     private static final double CONTROLS_HEIGHT = 34;
 
     private final WindowModel model = new WindowModel();
@@ -94,7 +94,7 @@ public final class RunView implements AutoCloseable {
     private final BooleanProperty showsSides = new SimpleBooleanProperty(this, "showsSides");
     private final BooleanProperty watched = new SimpleBooleanProperty(this, "watched");
 
-    /// The moment that the stage has got last; null before the first.
+    /// The moment that was last passed to the stage; null before the first.
     private LatePicture.@Nullable Moment picture;
 
     private boolean wasPast;
@@ -142,12 +142,12 @@ public final class RunView implements AutoCloseable {
         return layout;
     }
 
-    /// The picture by topics and programs.
+    /// The layout that shows only topics and programs.
     public FlowLayout flow() {
         return flow;
     }
 
-    /// @param isShown whether the user sees the panels. Hidden ones do no work
+    /// @param isShown whether the user sees the panels. Hidden panels are not updated
     public void setShown(boolean isShown) {
         boolean comes = isShown && !this.isShown;
         this.isShown = isShown;
@@ -225,7 +225,7 @@ public final class RunView implements AutoCloseable {
         return travel;
     }
 
-    /// The present state of a live run, whatever is shown.
+    /// The present state of a live run, even while the past is shown.
     public Snapshot now() {
         return pulse.now();
     }
@@ -284,7 +284,7 @@ public final class RunView implements AutoCloseable {
         return records;
     }
 
-    /// What a consumer had received at the shown moment.
+    /// The records that a consumer had received at the shown moment.
     public List<ReceivedRecord> received(String consumer, long count, int recordsMax) {
         return travel.received(consumer, count, recordsMax);
     }
@@ -326,7 +326,8 @@ public final class RunView implements AutoCloseable {
         showPicture(snapshot, nowMs);
     }
 
-    /// Whether the cluster has gone on by itself to a snapshot, so that its episodes can be played.
+    /// Whether the snapshot follows the previous one without a jump in time, so that its episodes
+    /// can be played.
     private boolean continues(Snapshot next, long nowMs) {
         long events = next.counters().events();
         if (hasRight
@@ -348,7 +349,9 @@ public final class RunView implements AutoCloseable {
                 || travel.episodes().isBehind();
     }
 
-    /// @param newest the stage is behind it during an episode
+    /// Shows the moment of the episode player on the stage, and updates the model.
+    ///
+    /// @param newest the newest snapshot; the stage is behind it during an episode
     private void showPicture(Snapshot newest, long nowMs) {
         LatePicture.Moment late = travel.episodes().shown();
         picture = late;
@@ -360,8 +363,8 @@ public final class RunView implements AutoCloseable {
         }
     }
 
-    /// Reads the moments of episodes from a run at once. Only for a caller with its own frame
-    /// clock.
+    /// Makes the episode player read its moments synchronously from this run. Only for a caller
+    /// with its own frame clock.
     public void film(RecordedRun run) {
         isFilmed = true;
         travel.episodes()
@@ -403,7 +406,8 @@ public final class RunView implements AutoCloseable {
         show(now(), travel.mark().map(RunSpan.Mark::ms).orElse(now().atMs()));
     }
 
-    /// A frame begins. Only for a caller with its own frame clock, after [#stop].
+    /// Advances the players and the stage by one frame. Call it directly only with your own frame
+    /// clock, after [#stop].
     public void frame(long frameMs) {
         travel.player().frame(frameMs);
         travel.episodes().frame(frameMs, holdsEpisodes);
@@ -418,7 +422,8 @@ public final class RunView implements AutoCloseable {
         }
     }
 
-    /// The stage also changes between two snapshots.
+    /// Updates the model when the stage's moment has changed, which also happens between two
+    /// snapshots.
     @SuppressWarnings("ReferenceEquality") // An unchanged snapshot is the same object.
     private void followStage() {
         if (travel.episodes().shown() != picture) {
@@ -449,7 +454,7 @@ public final class RunView implements AutoCloseable {
         }
     }
 
-    /// What a time bar shows of the run.
+    /// The state of the run for a time bar.
     public TimeBar.State time(List<RunSlider.Trouble> troubles, List<RunSlider.Mark> news) {
         FrameTraffic traffic = pulse.now().traffic();
         Recording recording = travel.recording();
@@ -472,7 +477,8 @@ public final class RunView implements AutoCloseable {
                 news);
     }
 
-    /// Of the shown moment. Two clusters have none, because it would count only the left one.
+    /// The score of the shown moment. Two clusters have no score, because it would count only the
+    /// left cluster.
     public Score score() {
         return showsSides.get()
                 ? Score.NONE

@@ -25,7 +25,8 @@ final class SecondStage implements RunView.Listener {
     private final SideHistory history;
     private final SidesLayout layout;
 
-    /// The highest rate that each producer has had. Its counts stay apart when it stops.
+    /// The highest rate that each producer has had. A rate is kept after its producer stops,
+    /// because its counts in the two clusters still differ.
     private final Map<String, Double> rates = new HashMap<>();
 
     private OptionalLong pastMs = OptionalLong.empty();

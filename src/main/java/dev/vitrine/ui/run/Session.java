@@ -74,10 +74,11 @@ public final class Session implements AutoCloseable {
     /// Null unless the cluster is continued.
     private volatile @Nullable StoredLeaders leaders;
 
-    /// Why Vitrine does not keep this cluster of free play; empty if it does, or is not meant to.
+    /// The reason why Vitrine does not keep this cluster of free play on disk; empty if it keeps
+    /// the cluster, or is not meant to.
     private volatile String whyNotKept = "";
 
-    /// Why the folder does not have the newest plan; empty if it has.
+    /// The reason why the newest plan is not stored in the folder; empty if it is stored.
     private volatile String whyNotStored = "";
 
     private Session(LiveRun run, @Nullable Player player) {
@@ -95,7 +96,7 @@ public final class Session implements AutoCloseable {
 
     /// Starts the cluster of a lesson.
     ///
-    /// @param ports the system chooses others when they are taken
+    /// @param ports the preferred ports; the system chooses others when they are taken
     public static Session open(
             Lesson lesson, TimingPreset timings, ClusterSetup ports, EventHub hub) {
         return open(lesson, timings, ports, hub, new EventHub());
@@ -167,8 +168,8 @@ public final class Session implements AutoCloseable {
         whyNotKept = why;
     }
 
-    /// Why the user could not continue this cluster as it is now, although Vitrine tries to keep
-    /// it.
+    /// The reason why the cluster's present state is not saved, although Vitrine tries to keep it;
+    /// otherwise empty.
     public Optional<String> whyNotSaved() {
         return Stream.of(whyNotKept, whyNotStored)
                 .filter(why -> !why.isEmpty())
@@ -189,7 +190,8 @@ public final class Session implements AutoCloseable {
                 .setListener(done -> changePlan(now -> now.after(done.action(), !done.scripted())));
     }
 
-    /// Only after [#follow]. It also stores a plan that could not be stored before.
+    /// Changes the plan, and stores it if the cluster is kept. Also retries a store that failed
+    /// before. Call it only after [#follow].
     public synchronized void changePlan(UnaryOperator<ClusterPlan> change) {
         ClusterPlan next = change.apply(plan().orElseThrow());
         boolean isNew = !next.equals(plan);
@@ -260,7 +262,7 @@ public final class Session implements AutoCloseable {
         }
     }
 
-    /// With a capital letter and a full stop.
+    /// The message with a capital first letter and a full stop.
     public static String sentence(String message) {
         String text = Character.toUpperCase(message.charAt(0)) + message.substring(1);
         return text.endsWith(".") ? text : text + ".";
@@ -279,7 +281,7 @@ public final class Session implements AutoCloseable {
         return Optional.ofNullable(player);
     }
 
-    /// What the user should know about the start; empty for nothing.
+    /// A message for the user about the cluster's start; empty for none.
     public String remark() {
         return remark;
     }
@@ -292,22 +294,23 @@ public final class Session implements AutoCloseable {
     /// Plays the lesson once, in the background.
     ///
     /// @param audience called on the player's thread
-    /// @param failed called there when the player fails with an internal error
+    /// @param failed called on the player's thread when the player fails with an internal error
     public void play(Audience audience, Consumer<Throwable> failed) {
         Player plays = player().orElseThrow();
         inBackground(() -> plays.play(audience), failed);
     }
 
-    /// Lets [#fill] give a continued cluster its leaders back.
+    /// Sets the leaders that [#fill] restores in a continued cluster.
     public void setLeaders(StoredLeaders stored) {
         leaders = stored;
     }
 
-    /// Waits in the background until the cluster of free play is ready, and fills it.
+    /// Waits in the background until the cluster of free play is ready, and then runs its initial
+    /// actions. Both callbacks run on the background thread.
     ///
-    /// @param first they create topics and start clients, and do not count as the user's
-    /// @param notReady called there with the reason if that fails or takes too long
-    /// @param failed called there after an internal error
+    /// @param first actions that create topics and start clients; they do not count as the user's
+    /// @param notReady called with the reason if the start fails or takes too long
+    /// @param failed called after an internal error
     public void fill(List<Action> first, Consumer<String> notReady, Consumer<Throwable> failed) {
         filledAtMs = Long.MAX_VALUE;
         inBackground(
@@ -336,7 +339,8 @@ public final class Session implements AutoCloseable {
                 failed);
     }
 
-    /// The cluster's time at which [#fill] has ended; the largest value until then.
+    /// The cluster's time at which [#fill] has ended. The largest value while it runs, and the
+    /// smallest before it is called.
     public long filledAtMs() {
         return filledAtMs;
     }
@@ -357,7 +361,8 @@ public final class Session implements AutoCloseable {
         begun.start();
     }
 
-    /// Whether it still replays another run up to the fork, and accepts no commands.
+    /// Whether the session is still replaying another run up to the fork, and so accepts no
+    /// commands.
     public boolean isReplaying() {
         return replaying;
     }
@@ -372,8 +377,8 @@ public final class Session implements AutoCloseable {
         cluster.awaitReady(READY_MAX);
     }
 
-    /// Runs a user's action and returns when it has taken effect. Running until an event returns at
-    /// once.
+    /// Runs a user's action and returns when it has taken effect. An action that is not awaited,
+    /// such as running until an event, returns at once.
     public void perform(Action action) {
         CompletableFuture<Void> effect = run.executor().execute(action, false);
         if (action.isAwaited()) {
@@ -458,12 +463,12 @@ public final class Session implements AutoCloseable {
         return workload.administrator().settings(owner);
     }
 
-    /// Passes the shown snapshot to the search for lost records.
+    /// Passes the shown snapshot to the auditor, which searches for lost records.
     void observe(Snapshot snapshot) {
         auditor.observe(snapshot);
     }
 
-    /// The same for the second cluster of a lesson.
+    /// Passes a snapshot of a lesson's second cluster to that cluster's auditor.
     public void observeRight(Snapshot snapshot) {
         if (rightAuditor != null) {
             rightAuditor.observe(snapshot);
@@ -486,7 +491,7 @@ public final class Session implements AutoCloseable {
         synchronized (this) {
             begun = thread;
         }
-        // First, because the lesson may wait for the end of an audit.
+        // Close the auditor first, because the lesson may wait for the end of an audit.
         auditor.close();
         if (rightAuditor != null) {
             rightAuditor.close();

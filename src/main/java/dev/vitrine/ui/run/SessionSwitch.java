@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
-/// One cluster at a time: the next one starts when the previous one has ended. If several are
-/// requested meanwhile, only the last one starts.
+/// Runs one session at a time: the next cluster starts when the previous one has ended. If several
+/// are requested meanwhile, only the last one starts.
 public final class SessionSwitch {
     /// The number of the last request.
     private final AtomicInteger latest = new AtomicInteger();

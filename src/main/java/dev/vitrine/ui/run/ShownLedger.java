@@ -19,7 +19,7 @@ final class ShownLedger implements LedgerPort {
     private final TimeTravel travel;
     private final Runnable audit;
 
-    /// Where [#report] comes from.
+    /// The data from which the cached [#report] was read.
     private @Nullable RunData source;
 
     private Ledger.Report report = Ledger.Report.EMPTY;

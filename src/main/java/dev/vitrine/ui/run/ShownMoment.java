@@ -14,7 +14,7 @@ final class ShownMoment {
     private Snapshot shown = Snapshot.EMPTY;
     private long frameMs;
 
-    /// Without frames nothing is kept.
+    /// Whether `frame` has been called. Until then, each drawn state is taken at once.
     private boolean hasFrames;
 
     private long takenAtMs;
@@ -28,7 +28,8 @@ final class ShownMoment {
         hasFrames = true;
     }
 
-    /// It draws the stage if that is due. An unchanged state is the same object.
+    /// The snapshot that the window should show. Draws the stage first if that is due. An unchanged
+    /// state is the same object.
     @SuppressWarnings("ReferenceEquality")
     Snapshot take() {
         Snapshot drawn = stage.drawnSnapshot();

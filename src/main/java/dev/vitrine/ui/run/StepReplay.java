@@ -9,9 +9,10 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/// Shows the recorded moments of one step. The cluster stores, copies and answers a record within
-/// milliseconds, so a place in the replay is a time of the picture: the [RecordFlow] gets all
-/// moments up to there, and the records stand where they were on their ways. On the JavaFX thread.
+/// Replays the recorded moments of one step. The cluster stores, copies and acknowledges a record
+/// within milliseconds, so a position in the replay is a time of the animation, not of the cluster.
+/// The [RecordFlow] gets all moments up to that time, and shows each record at its position in
+/// transit. Use it only on the JavaFX thread.
 public final class StepReplay {
     /// How long the state before the step is shown.
     private static final long LEAD_MS = 500;
@@ -19,7 +20,8 @@ public final class StepReplay {
     /// How many times slower than the cluster a replay is.
     private static final double SLOWER = 1.5;
 
-    /// A step that waits for a long time-out is replayed faster, within this time.
+    /// The maximum duration of a replay at normal speed. A step that waits for a long timeout is
+    /// replayed faster to fit.
     private static final long PLAY_MS_MAX = 20_000;
 
     private final RunSpan span;
@@ -28,20 +30,20 @@ public final class StepReplay {
     private final Screen screen;
     private final RecordFlow flow;
 
-    /// The time of the picture for a millisecond of the cluster.
+    /// Milliseconds of animation for each millisecond of the cluster.
     private double stretch;
 
     private long lengthMs;
 
-    /// The frame at which the replay would have begun, to be where it is now.
+    /// The frame time that corresponds to the beginning of the replay.
     private long beganMs;
 
-    /// How many moments the flow has got.
+    /// How many moments have been passed to the flow.
     private int taken;
 
     /// The moments of a span.
     ///
-    /// @param right those of a second cluster, at the same times; empty for none
+    /// @param right the moments of a second cluster, at the same times; empty for none
     public record Moments(List<RecordedMoment> left, List<RecordedMoment> right) {
         /// @return completes on the JavaFX thread
         public static CompletableFuture<Moments> read(RunSpan span, RunView view) {
@@ -56,7 +58,7 @@ public final class StepReplay {
         }
     }
 
-    /// Where the moments are shown.
+    /// The target that displays the replayed moments.
     public interface Screen {
         /// @param right the moment of a second cluster; null for none
         /// @param faults the lasting faults that were active
@@ -80,7 +82,7 @@ public final class StepReplay {
         this.flow = flow;
     }
 
-    /// Finds out how long the replay takes, until its last record has arrived. Call [#goTo] next.
+    /// Computes the duration of the replay, until its last record has arrived. Call [#goTo] next.
     ///
     /// @param slowdown 2 at half speed
     public void measure(int slowdown) {
@@ -91,7 +93,7 @@ public final class StepReplay {
         lengthMs = Math.max(lastMs, flow.settledAtMs());
     }
 
-    /// @param share of the replay, 0 to 1
+    /// @param share the position in the replay, 0 to 1
     public void goTo(double share, long frameMs) {
         begin(frameMs - Math.round(share * lengthMs));
         advance(frameMs);
@@ -99,7 +101,7 @@ public final class StepReplay {
 
     /// Shows the moment that is due at a frame.
     ///
-    /// @return its share of the replay, 0 to 1
+    /// @return the position in the replay, 0 to 1
     public double advance(long frameMs) {
         long atMs = frameMs - beganMs;
         takeUpTo(atMs);

@@ -14,15 +14,17 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
-/// Reads the logs of a run at once, for still pictures.
+/// Reads the logs of a run synchronously, for still pictures.
 public final class StillRecords {
-    /// A drawing asks for records, and the next one shows them. It may then ask for more, for
-    /// example when they need more room than expected.
+    /// The maximum number of drawing passes. One pass requests records, and the next pass shows
+    /// them. That pass may request more, for example when the records need more space than
+    /// expected.
     public static final int DRAWINGS_MAX = 8;
 
     private StillRecords() {}
 
-    /// The records for the stage. The clock of their cache jumps, so that no drawing waits for it.
+    /// The records for the stage. Their cache gets a clock that jumps ahead at each call, so that
+    /// no drawing waits for the cache to refresh.
     public static RecordContents of(Supplier<RunData> shown) {
         AtomicLong nanos = new AtomicLong();
         return new StageRecords(

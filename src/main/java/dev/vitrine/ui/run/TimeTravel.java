@@ -30,7 +30,8 @@ public final class TimeTravel implements AutoCloseable {
     private final PastPlayer player = new PastPlayer(this);
     private final EpisodePlayer episodes = new EpisodePlayer(this::readLate);
 
-    /// The shown run. New events are added to the current run.
+    /// The recording of the shown run. New events go to the recording of the current run, which may
+    /// be another one.
     private Recording recording;
 
     /// The shown moment of the past; null for the current state.
@@ -68,8 +69,8 @@ public final class TimeTravel implements AutoCloseable {
         goLive();
     }
 
-    /// Shows a recorded run at its end, or the live run that [#begin] has announced. That must
-    /// happen before any of its clients starts, so that the recording has the whole ledger.
+    /// Shows a recorded run at its end, or the live run that [#begin] has announced. Call it before
+    /// any client of a live run starts, so that the recording has the whole ledger.
     void show(Run next) {
         run = next;
         switch (next) {
@@ -111,7 +112,8 @@ public final class TimeTravel implements AutoCloseable {
         return shown != null ? pastFaults : data().map(RunData::faults).orElse(List.of());
     }
 
-    /// As [RunData#received]. The consumers of the running run also know it for its past.
+    /// As [RunData#received]. The consumers of the live run answer for its past moments too. Empty
+    /// for any other run.
     List<ReceivedRecord> received(String consumer, long count, int recordsMax) {
         return run instanceof LiveRun live && branches.shown() == branches.running()
                 ? live.latest().received(consumer, count, recordsMax)
@@ -168,7 +170,8 @@ public final class TimeTravel implements AutoCloseable {
         return player;
     }
 
-    /// Shows an earlier moment than the newest one while it plays an episode.
+    /// The player of episodes. While it plays one, the stage shows an earlier moment than the
+    /// newest.
     public EpisodePlayer episodes() {
         return episodes;
     }
@@ -228,7 +231,7 @@ public final class TimeTravel implements AutoCloseable {
         }
     }
 
-    /// Moves the shown moment.
+    /// Moves the shown moment by this duration; a negative value goes back.
     public void goBy(long ms) {
         goTo(pastMs().orElse(recording.lastMs()) + ms);
     }
@@ -270,7 +273,7 @@ public final class TimeTravel implements AutoCloseable {
                 });
     }
 
-    /// The newly computed moment, once; null when there is none.
+    /// Takes the newly computed moment; null if there is none since the last call.
     @Nullable RecordedMoment takeNews() {
         RecordedMoment next = news ? shown : null;
         news = false;

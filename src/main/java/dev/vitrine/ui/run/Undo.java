@@ -13,20 +13,22 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/// The user's actions, newest first. An action leaves the list when it has been undone. Another
-/// cluster starts with none. All methods are for the JavaFX thread.
+/// The undo stack of the user's actions, newest first. An action leaves the stack when it has been
+/// undone. Each cluster starts with an empty stack. All methods are for the JavaFX thread.
 public final class Undo {
-    /// Steps that can be undone; the oldest are deleted.
+    /// The maximum number of actions on the stack; the oldest are deleted.
     static final int STEPS_MAX = 50;
 
-    /// After this many failures an action counts as one that stays. Otherwise it would keep the
-    /// user from the earlier ones, for example after a program has deleted the topic that it added.
+    /// After this many failed attempts to undo it, an action counts as irreversible. Otherwise it
+    /// would block the earlier actions, for example after a program has deleted the topic that the
+    /// action added.
     static final int FAILURES_MAX = 3;
 
     /// @param text the state after undoing: `broker 2 runs again`; or why nothing undoes the action
     /// @param back undoes the action; null if nothing can
     public record Step(String text, @Nullable Consumer<Session> back) {
-        /// For an action that stays. Otherwise the one before it would be undone.
+        /// The step for an irreversible action. Without such an entry, *Undo* would take back the
+        /// action before it.
         ///
         /// @param why a sentence
         public static Step never(String why) {
@@ -44,7 +46,7 @@ public final class Undo {
         Step back;
         int failures;
 
-        /// The press of the button that will undo it; null for none.
+        /// The pending press of *Undo* that will undo this action; null for none.
         @Nullable Press press;
 
         Entry(String name, Step back) {
@@ -53,7 +55,7 @@ public final class Undo {
         }
     }
 
-    /// One press of the button, from the press until its turn is over.
+    /// One press of *Undo*, from the press until its command has ended.
     final class Press {
         private final Entry entry;
 
@@ -61,8 +63,8 @@ public final class Undo {
             this.entry = entry;
         }
 
-        /// What to do now. Empty if the action has failed since the press, or an undo before this
-        /// one has.
+        /// The step to run. Empty if the action has failed since the press, or an earlier undo has
+        /// failed.
         Optional<Step> step() {
             return equals(entry.press) && entries.contains(entry)
                     ? Optional.of(entry.back)
@@ -74,12 +76,13 @@ public final class Undo {
             changed();
         }
 
-        /// The action stays, and so do the earlier ones.
+        /// Cancels all pending presses, so this action and the earlier ones stay on the stack.
         void refuse() {
             entries.forEach(each -> each.press = null);
         }
 
-        /// As [#refuse], for a failure that may never end.
+        /// Cancels as [#refuse] does, and counts a failure that may be permanent. After
+        /// `FAILURES_MAX` failures the action is irreversible.
         ///
         /// @param why a sentence
         void fail(String why) {

@@ -8,7 +8,7 @@ import dev.vitrine.run.LiveRun;
 /// Records one cluster of a lesson, so that its steps can be replayed. Create it before the cluster
 /// starts.
 final class LessonRecording implements AutoCloseable {
-    /// Events of one step. Beyond this, requests are dropped.
+    /// The maximum number of buffered events in one step. Beyond this, request events are dropped.
     private static final int EVENTS_MAX = 500_000;
 
     private final EventHub hub = new EventHub();
@@ -16,12 +16,12 @@ final class LessonRecording implements AutoCloseable {
     private final Recording recording = new Recording();
     private long dropped;
 
-    /// For the cluster.
+    /// The hub to which the cluster must send its events.
     EventHub hub() {
         return hub;
     }
 
-    /// Call it before a client starts.
+    /// Also records the run's frames and ledger. Call it before a client starts.
     void follow(LiveRun run) {
         run.cluster().captureBytes(recording::add);
         run.workload().journal(recording::add);

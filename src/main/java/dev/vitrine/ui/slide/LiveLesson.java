@@ -32,7 +32,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
 
-/// A lesson on a running cluster that has the same leaders in each run, and skips idle time.
+/// Plays a lesson on a running cluster. The cluster has the same leaders in each run, and the
+/// player skips idle time.
 public final class LiveLesson implements PlayedLesson {
     /// How long a console consumer waits for more records.
     private static final int READ_MS = 5_000;
@@ -142,7 +143,7 @@ public final class LiveLesson implements PlayedLesson {
         return sides;
     }
 
-    /// The first cluster up to now. For the player's thread.
+    /// The recording of the first cluster up to now. For the player's thread.
     public Recording recording() {
         return recorded(left).upToNow();
     }
@@ -167,7 +168,7 @@ public final class LiveLesson implements PlayedLesson {
         return new RunSpan.Mark(markedMs, events, List.of(), rightEvents);
     }
 
-    /// The point of the run at which the cluster had a state.
+    /// The point of the run at which the cluster had this state.
     RunSpan.Mark exactMarkOf(State shown) {
         markedMs = Math.max(markedMs, Math.max(shown.left().atMs(), shown.right().atMs()));
         return new RunSpan.Mark(
@@ -197,7 +198,8 @@ public final class LiveLesson implements PlayedLesson {
                 .toList();
     }
 
-    /// In the window, the student stops a consumer that waits for more records.
+    /// Adds a timeout to a console consumer that has none. Otherwise it would wait for more records
+    /// forever; in the window, the student stops it.
     private static ToolCommand endingByItself(ToolCommand command) {
         if (command.tool() != Tool.CONSOLE_CONSUMER || command.value("--timeout-ms").isPresent()) {
             return command;

@@ -26,11 +26,11 @@ import java.util.function.Supplier;
 ///
 /// The audience of [#play] calls the other methods, and gets the answers for that point of the run.
 public interface PlayedLesson extends AutoCloseable {
-    /// What a still picture shows.
+    /// The state that a still picture shows.
     ///
-    /// @param right of a second cluster; empty for none
-    /// @param varies whether it differs from run to run
-    /// @param isPast whether the cluster has gone on since
+    /// @param right the snapshot of a second cluster; empty for none
+    /// @param varies whether the state differs from run to run
+    /// @param isPast whether the cluster has moved past this state
     record State(Snapshot left, Snapshot right, boolean varies, boolean isPast) {
         public static final State EMPTY = new State(Snapshot.EMPTY, Snapshot.EMPTY, false, false);
     }
@@ -46,7 +46,7 @@ public interface PlayedLesson extends AutoCloseable {
     /// The state for a picture of a step, as soon as the cluster is at rest.
     State awaitState(Guidance step);
 
-    /// Stops the cluster's time meanwhile, so that a slow computer causes no timeouts.
+    /// Calls `draw` with the cluster's time stopped, so that a slow computer causes no timeouts.
     <T> T whilePaused(Supplier<T> draw);
 
     RunData data();
@@ -57,8 +57,8 @@ public interface PlayedLesson extends AutoCloseable {
     /// Null for a lesson with one cluster.
     @Nullable SideHistory sides();
 
-    /// Where the movement to a picture ends. What the cluster has done since belongs to the next
-    /// one.
+    /// The point of the run at which the animation towards this state ends. Later events belong to
+    /// the next picture.
     RunSpan.Mark markOf(State shown);
 
     /// The moments from one mark to another, both included.
@@ -67,10 +67,10 @@ public interface PlayedLesson extends AutoCloseable {
     /// The present values of a challenge's settings.
     Map<String, String> valuesOf(ChallengeSettings settings);
 
-    /// What a command of a diagnosis prints now.
+    /// Runs a command of a diagnosis, and returns its output.
     List<CommandOutput> outputsOf(Diagnosis.Command command) throws InterruptedException;
 
-    /// What the consumers of the first cluster have received.
+    /// The records that the consumers of the first cluster have received.
     default ReceivedRecords received() {
         return (consumer, count, recordsMax) -> data().received(consumer, count, recordsMax);
     }

@@ -30,19 +30,21 @@ import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/// Plays a lesson without a window, and keeps what is needed to draw each step later, also with
-/// other texts. Any thread may read the steps that have ended.
+/// Plays a lesson without a window, and keeps the data for drawing each step later, even with
+/// changed texts. Any thread may read the steps that have ended.
 public final class PlayedSteps implements AutoCloseable {
-    /// @param right of a second cluster; empty for none
+    /// The state before or after a step.
+    ///
+    /// @param right the snapshot of a second cluster; empty for none
     /// @param names computes the brokers that references name
-    /// @param values those in the braces of the step's texts
+    /// @param values the values of the placeholders in braces in the step's texts
     public record State(
             Snapshot left,
             Snapshot right,
             RunSpan.Mark mark,
             ExpressionEvaluator names,
             Map<String, ParsedExpression> values) {
-        /// A text of the step as students read it.
+        /// A text of the step with its placeholders filled in.
         public String filled(String text) {
             return TextWithValues.of(text, values, names);
         }
@@ -157,7 +159,7 @@ public final class PlayedSteps implements AutoCloseable {
         return lesson;
     }
 
-    /// Those of the steps that have ended, through all chapters.
+    /// The results of the steps that have ended, through all chapters.
     public List<Result> results() {
         return Collections.unmodifiableList(results);
     }
@@ -167,7 +169,7 @@ public final class PlayedSteps implements AutoCloseable {
         return Objects.requireNonNull(run).moments(span);
     }
 
-    /// Gives a layout what the consumers have received.
+    /// Gives a layout the records that the consumers have received.
     ///
     /// @return the layout for both clusters; null for a lesson with one
     @Nullable SidesLayout connect(StageLayout layout, RecordContents onRight) {

@@ -31,9 +31,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/// The stage of one step alone, in the light colours. Not for the JavaFX thread.
+/// Exports the stage of one step as a picture or an animation, in the light theme. Not for the
+/// JavaFX thread.
 ///
-/// @param lesson may have other texts than the one that was played
+/// @param lesson may have other texts than the lesson that was played
 /// @param index of the step, from 0 through all chapters
 public record Slide(PlayedSteps played, Lesson lesson, int index) {
     private static final double PNG_SCALE = 2;
@@ -42,7 +43,7 @@ public record Slide(PlayedSteps played, Lesson lesson, int index) {
     /// A GIF shows the result for this number of frames before it begins again.
     private static final int RESULT_FRAMES = 50;
 
-    /// Plays a lesson up to a step, and writes that.
+    /// Plays a lesson up to a step, and writes the slide of that step.
     ///
     /// @throws UserFacingException if the lesson fails before, or the file cannot be written
     public static void playAndWrite(Lesson lesson, int index, SlideFormat format, Path to)

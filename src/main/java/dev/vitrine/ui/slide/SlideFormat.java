@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The kinds of files for the stage of a step.
+/// The file formats in which the stage of a step can be exported.
 public enum SlideFormat {
     PNG(english("PNG picture"), OutputKind.PNG),
     SVG(english("SVG picture"), OutputKind.SVG),
@@ -24,7 +24,7 @@ public enum SlideFormat {
         this.output = output;
     }
 
-    /// By the ending of a file's name.
+    /// The format that matches the file's extension; empty for none.
     public static Optional<SlideFormat> of(Path file) {
         return Stream.of(values())
                 .filter(each -> file.toString().toLowerCase(Locale.ROOT).endsWith(each.ending()))
@@ -39,7 +39,7 @@ public enum SlideFormat {
         return output;
     }
 
-    /// With the dot.
+    /// The file extension, with the dot.
     public String ending() {
         return "." + name().toLowerCase(Locale.ROOT);
     }

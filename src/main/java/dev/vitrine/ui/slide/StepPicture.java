@@ -70,10 +70,10 @@ public final class StepPicture implements DrawingSource {
         }
     }
 
-    /// Draws what the texts of a lesson refer to.
+    /// Sets the references and the known terms that the picture draws, from the texts of a lesson.
     ///
-    /// @param lesson may have other texts than the one that was played
-    /// @param more what to draw besides
+    /// @param lesson may have other texts than the lesson that was played
+    /// @param more further references to draw
     public void word(Lesson lesson, List<Reference> more) {
         List<Step> steps = lesson.allSteps();
         Set<Term> terms = EnumSet.allOf(Term.class);
@@ -103,7 +103,7 @@ public final class StepPicture implements DrawingSource {
         return state;
     }
 
-    /// Those of the step's texts, with their values.
+    /// The references of the step's texts, with their values.
     public List<Reference> references() {
         return layout.options().references();
     }

@@ -29,12 +29,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The snapshots for still pictures of a lesson. They do not depend on how fast the computer is:
-/// the cluster has come to rest, and closed clients stay however long ago they closed. If the texts
-/// of a step become false before that, [StepEnd] gives the state at the step's end.
+/// Provides the snapshots for still pictures of a lesson. They do not depend on the computer's
+/// speed: the cluster has come to rest, and closed clients stay however long ago they closed. If
+/// the texts of a step become false before the cluster rests, [StepEnd] gives the state at the
+/// step's end.
 public final class StillSnapshots {
-    /// How long nothing must change, in the cluster's time. With classroom timings, followers learn
-    /// the high watermark and consumers commit every half second.
+    /// How long the cluster must be unchanged to count as at rest, in the cluster's time. With
+    /// classroom timings, followers learn the high watermark and consumers commit every half
+    /// second.
     public static final long QUIET_MS = 1_000;
 
     /// The longest wait after a step, for all its pictures together. In the cluster's time at its
@@ -52,7 +54,7 @@ public final class StillSnapshots {
     private final Workload workload;
     private final Activity activity;
 
-    /// Those of a second cluster; null for none.
+    /// The snapshots of a second cluster; null for none.
     private final @Nullable StillSnapshots right;
 
     /// The clients of the lesson, in the order in which they first came. Guarded by this object,
@@ -79,7 +81,7 @@ public final class StillSnapshots {
         feed.add(this::take);
     }
 
-    /// The time at which to draw a snapshot.
+    /// The time at which to draw a snapshot: late enough that its short-lived signs are gone.
     public static long laterMs(Snapshot snapshot) {
         return snapshot.atMs() + SIGNS_OVER.toMillis();
     }
@@ -125,7 +127,8 @@ public final class StillSnapshots {
                 moment.isPast());
     }
 
-    /// The totals of a producer that sends by itself are always a little behind.
+    /// Whether the picture can be taken. A state that varies does not wait for the totals of a
+    /// producer that sends by itself, because they are always a little behind.
     private boolean isReady(StepEnd end, boolean varies) {
         return varies
                 ? end.isReported() || clock.isPaused() || !workload.sendingProducers().isEmpty()
@@ -170,7 +173,7 @@ public final class StillSnapshots {
         return withClients(now, clients.values());
     }
 
-    /// A state that still has those of these clients that closed long ago.
+    /// A copy of the snapshot that also has these earlier clients, even if they closed long ago.
     public static Snapshot withClients(Snapshot now, Collection<ClientView> earlier) {
         Map<String, ClientView> all = new LinkedHashMap<>();
         earlier.forEach(client -> all.put(client.name(), client));
@@ -178,7 +181,8 @@ public final class StillSnapshots {
         return now.with(now.topics(), List.copyOf(all.values()), now.groups());
     }
 
-    /// How far nodes, logs, clients and groups are.
+    /// The values that describe the progress of nodes, logs, clients and groups. Two snapshots with
+    /// equal lists count as unchanged.
     public static List<Object> progress(Snapshot now) {
         List<Object> parts = new ArrayList<>();
         parts.add(now.controller());
@@ -188,7 +192,8 @@ public final class StillSnapshots {
             parts.add(node.fenced());
         }
         for (TopicView topic : now.topics()) {
-            // Consumers commit regularly, also when they have read nothing new.
+            // Skip internal topics: consumers commit regularly, even when they have read nothing
+            // new.
             if (!topic.internal()) {
                 topic.partitions().forEach(partition -> add(partition, parts));
             }

@@ -14,14 +14,15 @@ import java.util.Optional;
 
 /// Draws the pictures of the course's cards for a web page.
 public final class CardDrawings {
-    /// The page enlarges them by at least 12/11.
+    /// The size of a picture. The page enlarges it by at least 12/11.
     private static final double WIDTH = 230;
 
     private static final double HEIGHT = 104;
 
     private CardDrawings() {}
 
-    /// Vitrine's lessons have a recording, and any other is played. Not for the JavaFX thread.
+    /// Draws the picture of a lesson's card. Vitrine's own lessons have a stored recording; any
+    /// other lesson is played. Not for the JavaFX thread.
     ///
     /// @param shipped the folder of Vitrine's lessons
     /// @return empty if the lesson stops before its picture

@@ -21,10 +21,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Finds a client's card or a group's frame that has moved between two pictures without a cause. A
-/// cause is that something has come to its column or has left it, that the client has started or
-/// ended, or that its group has other members or owners.
+/// move has a cause if an element has entered or left its column, if the client has started or
+/// ended, or if its group has other members or assignments.
 record ClientMoves(Drawing drawing, Snapshot snapshot) {
-    /// @return a clause for the author of a lesson
+    /// @return a clause for the author of a lesson that describes the first such move; empty for
+    ///   none
     Optional<String> since(ClientMoves before) {
         Map<String, DrawnElement> was = before.things();
         Map<String, DrawnElement> is = things();
@@ -50,7 +51,9 @@ record ClientMoves(Drawing drawing, Snapshot snapshot) {
         return Optional.empty();
     }
 
-    /// Groups can also stand side by side, and a broker or a controller can change the whole stage.
+    /// Whether `other` can displace `moved`: it overlaps the column, both are groups, or it is a
+    /// broker. Groups can stand side by side, and a broker or a controller can change the whole
+    /// stage.
     private static boolean isNeighbour(DrawnElement other, DrawnElement moved, Box way) {
         return (other.bounds().x() < way.right() && way.x() < other.bounds().right())
                 || other.role() == Role.BROKER
@@ -64,7 +67,7 @@ record ClientMoves(Drawing drawing, Snapshot snapshot) {
                 .map(Map.Entry::getValue);
     }
 
-    /// All that has a place of its own, by id.
+    /// The elements that have a position of their own in the layout, by id.
     private Map<String, DrawnElement> things() {
         Map<String, DrawnElement> things = new LinkedHashMap<>();
         for (DrawnElement each : drawing.elements()) {
@@ -105,7 +108,7 @@ record ClientMoves(Drawing drawing, Snapshot snapshot) {
         return client != null && client.isHere();
     }
 
-    /// The members of its group, each with its partitions.
+    /// The members of the card's group, each with its assigned partitions.
     private List<Object> owners(DrawnElement card) {
         ClientView client = clientOf(card);
         GroupView group =

@@ -33,7 +33,7 @@ public class LessonFilming extends StillLesson {
     private static final LessonScreenshots.Format LAPTOP =
             new LessonScreenshots.Format(1_366, 768, Theme.LIGHT);
 
-    /// Cards need these frames to move to a new layout.
+    /// The number of frames that cards need to move to a new layout.
     private static final int LAYOUT_FRAMES = 12;
 
     private final PlayedLesson played;
@@ -53,7 +53,7 @@ public class LessonFilming extends StillLesson {
     /// Whether the cluster has acted since the last moment.
     private boolean hasActed;
 
-    /// @param next gets all calls, too
+    /// @param next another audience to which all calls are forwarded
     public LessonFilming(Audience next, PlayedLesson played, LessonLibrary library) {
         super(next, played, library, LAPTOP);
         this.played = played;
@@ -63,7 +63,7 @@ public class LessonFilming extends StillLesson {
         this.frames = new LessonFrames(window().layout(), played);
     }
 
-    /// Complete when the lesson has ended.
+    /// The page, which is complete when the lesson has ended.
     public LessonPage page() {
         return page;
     }

@@ -34,7 +34,7 @@ final class LessonFrames {
     private long frameMs;
     private PageFormat format = PageFormat.WIDE;
 
-    /// The records of one cluster: those of the present, and those of the replayed moment.
+    /// The records of one cluster, in the present and at the replayed moment.
     private static final class Side {
 
         final RecordContents present;
@@ -107,19 +107,19 @@ final class LessonFrames {
         return replay.advance(frameMs + RunPart.FRAME_MS) < 1;
     }
 
-    /// The next frame.
+    /// Advances the time by one frame, and draws that frame.
     Drawing next() {
         frameMs += RunPart.FRAME_MS;
         return draw(DrawingView.TRAVEL_MS);
     }
 
-    /// The format of the next frames.
+    /// Sets the format of the next frames.
     void use(PageFormat next) {
         format = next;
         layout.setNarrow(next == PageFormat.NARROW);
     }
 
-    /// The stage with everything at rest. The next frames begin there.
+    /// Draws the stage with no animation in progress. The next frames begin from this picture.
     Drawing still(PageFormat in) {
         use(in);
         return draw(0);

@@ -18,14 +18,14 @@ public final class LessonScreenshots extends StillLesson {
         EXPLORE
     }
 
-    /// The size of the window in pixels, and its colours.
+    /// The window size in pixels, its theme and its layout.
     ///
-    /// @param isLecture whether it is on a projector, with large letters
+    /// @param isLecture whether the window is shown as on a projector, with large text
     public record Format(int width, int height, Theme theme, boolean isLecture, Layout layout) {
         public static final int WIDTH_MIN = (int) ScaledRoot.WIDTH_MIN;
         public static final int HEIGHT_MIN = (int) WindowPreferences.SIDE_MIN;
 
-        /// The largest texture that JavaFX draws.
+        /// The maximum width or height in pixels: the largest texture that JavaFX draws.
         public static final int SIDE_MAX = 4_096;
 
         public Format(int width, int height, Theme theme) {

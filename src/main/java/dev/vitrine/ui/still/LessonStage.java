@@ -38,10 +38,10 @@ import java.util.Set;
 /// Draws the stage of a lesson for its hand-out, as the lesson view shows it: with the contents of
 /// records, and only with labels that the lesson has explained.
 public final class LessonStage implements LessonTranscript.Stage {
-    /// On A4 paper its texts are still readable.
+    /// In pixels. At this width the texts are still readable on A4 paper.
     private static final double WIDTH = 1_000;
 
-    /// More partitions need more height.
+    /// The heights to try, in pixels. More partitions need more height.
     private static final double[] HEIGHTS = {460, 520, 580, 640, 700, 760, 820};
 
     private final Lesson lesson;
@@ -51,7 +51,7 @@ public final class LessonStage implements LessonTranscript.Stage {
     /// Null for a lesson with one cluster.
     private final @Nullable SidesLayout sides;
 
-    /// Null for all labels.
+    /// The terms that the lesson has explained so far; null shows all labels.
     private final @Nullable Set<Term> terms;
 
     private @Nullable Subject selected;
@@ -83,7 +83,7 @@ public final class LessonStage implements LessonTranscript.Stage {
                                 played.receivedOnRight());
     }
 
-    /// A step has begun. Its terms are explained from now on.
+    /// Starts a step, and adds the terms that it introduces to the explained terms.
     ///
     /// @param number the chapter and the step: `2.3`
     @Override
@@ -97,13 +97,14 @@ public final class LessonStage implements LessonTranscript.Stage {
         }
     }
 
-    /// What the texts of the step refer to. Some signs are drawn only for a reference.
+    /// Sets the references in the step's texts. Some signs are drawn only for a reference.
     @Override
     public void refer(List<Reference> all) {
         references = all;
     }
 
-    /// A step points at things.
+    /// Applies the selection that a step asks for. Only a group is selected; any other subject
+    /// clears the selection.
     @Override
     public void follow(ViewDirective.Resolved directive) {
         if (directive.selected() != null) {
@@ -174,8 +175,8 @@ public final class LessonStage implements LessonTranscript.Stage {
                 Theme.LIGHT.palette());
     }
 
-    /// Draws the cluster for paper, where pale texts are hard to read: nothing is dimmed. It takes
-    /// the first height at which the contents of records have room; if they never have, the lowest.
+    /// Draws the cluster for paper, where pale texts are hard to read, so nothing is dimmed. Uses
+    /// the first height at which the record contents fit, or the lowest height if they never fit.
     private Drawing onPaper(PlayedLesson.State state) {
         Snapshot snapshot = state.left();
         if (sides != null) {

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// A picture as a text, which is the same on every system. Its file has three parts:
+/// The text form of a screenshot, which is identical on every system. Its file has three parts:
 ///
 /// ```text
 /// Vitrine picture: --language en --layout lesson
@@ -15,9 +15,9 @@ import java.util.stream.Stream;
 /// Broker 2: killed.
 /// ```
 ///
-/// @param options those of `play` that change the text
-/// @param words what the student reads beside the stage
-/// @param stage its description; empty while a diagnosis hides it
+/// @param options the options of `play` that change the text
+/// @param words the lines that the student reads beside the stage
+/// @param stage the description of the stage; empty while a diagnosis hides the stage
 public record PictureText(String options, List<String> words, List<String> stage) {
     private static final String START = "Vitrine picture: ";
 
@@ -40,7 +40,7 @@ public record PictureText(String options, List<String> words, List<String> stage
                 .toList();
     }
 
-    /// Empty for a text of another kind.
+    /// Empty if the text does not begin with the header of this format.
     public static Optional<PictureText> parse(String text) {
         List<String> lines = text.strip().lines().toList();
         if (lines.isEmpty() || !lines.getFirst().startsWith(START)) {
@@ -54,12 +54,12 @@ public record PictureText(String options, List<String> words, List<String> stage
                         lines.subList(gap, lines.size())));
     }
 
-    /// The words, and then the stage.
+    /// The lines beside the stage, followed by the description of the stage.
     public List<String> lines() {
         return Stream.concat(words.stream(), stage.stream()).toList();
     }
 
-    /// The content of its file.
+    /// Returns the file content.
     public String write() {
         return START
                 + options

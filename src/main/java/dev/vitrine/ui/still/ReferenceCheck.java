@@ -30,8 +30,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// Checks that the stage shows what a text refers to, at each moment at which the student reads
-/// that text, and the places that answer a question. It also measures each picture.
+/// Checks that the stage shows the target of each reference whenever the student reads its text,
+/// and the spots that answer a question. It also checks each picture for overlaps and jumps.
 public final class ReferenceCheck extends StillLesson {
     private static final Format LAPTOP = new Format(1_280, 720, Theme.LIGHT, false);
     private static final Format PROJECTOR = new Format(1_280, 720, Theme.LIGHT, true);
@@ -44,38 +44,39 @@ public final class ReferenceCheck extends StillLesson {
     /// The problems that this check or the one for another screen has reported.
     private final Set<List<Object>> said;
 
-    /// The picture before, in the same chapter; null for none.
+    /// The measurements of the previous picture in the same chapter; null if there is none.
     private @Nullable StageMeasure before;
 
     private @Nullable ClientMoves clientsBefore;
 
-    /// Of the picture before. The stage may make room for the output of a command.
+    /// Whether the previous picture showed the output of a command, for which the stage may shrink.
     private boolean hadOutput;
 
     private @Nullable Box areaBefore;
 
     private CodePage code = CodePage.NONE;
 
-    /// Pixels of the screen for one of the drawing, in the last step.
+    /// Screen pixels per drawing pixel in the last step.
     private double stepScale = 1;
 
-    /// Gets what the check finds.
+    /// Receives the results of the check.
     @FunctionalInterface
     public interface Listener {
-        /// A reference or a place to click that the stage does not show.
+        /// Reports a reference or a clickable answer that the stage does not show.
         void unseen(String sentence);
 
-        /// Something overlaps, touches or is crossed by a wire.
+        /// Reports a crowded picture, such as elements that overlap, touch or are crossed by a
+        /// wire.
         default void crowded(String sentence) {}
 
-        /// Something has moved without a cause. An author can do nothing about that, so only tests
-        /// ask.
+        /// Reports an element that has moved without a cause. An author cannot fix that, so only
+        /// tests override this method.
         default void jumped(String sentence) {}
 
-        /// The number of labels in a picture on the laptop, without records and offsets.
+        /// Reports the number of labels in a picture on the laptop, without records and offsets.
         default void labels(String moment, int count) {}
 
-        /// The picture on the laptop.
+        /// Receives each drawing of the stage on the laptop.
         default void drawn(Drawing stage) {}
     }
 
@@ -112,7 +113,8 @@ public final class ReferenceCheck extends StillLesson {
         }
     }
 
-    /// The same only on the laptop, in half the time.
+    /// Plays a lesson, and checks it only on a small laptop. That takes half the time of checking
+    /// both screens.
     public static Outcome playOnLaptop(
             PlayedLesson played, Audience audience, LessonLibrary library, Listener listener)
             throws InterruptedException {
@@ -171,7 +173,8 @@ public final class ReferenceCheck extends StillLesson {
         takeCode(page);
     }
 
-    /// The student may have pressed the controls before the code is shown.
+    /// Checks the code page again, because the student may press the controls before the code is
+    /// shown.
     @Override
     public void onTried(Lesson.Step last) {
         super.onTried(last);
@@ -183,7 +186,8 @@ public final class ReferenceCheck extends StillLesson {
     private List<String> problems(String name, StillWindow window) {
         DrawingView stage = window.stage();
         Box visible = new Box(0, 0, stage.getWidth(), stage.getHeight());
-        // Above the code the last picture is smaller as a whole, as on the last page.
+        // The code page scales the whole stage down, as the last page does, so use the scale of the
+        // last step.
         double scale = name.equals(CODE) ? stepScale : stage.getLocalToSceneTransform().getMxx();
         stepScale = scale;
         List<String> problems = new ArrayList<>();

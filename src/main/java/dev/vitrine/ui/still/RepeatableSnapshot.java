@@ -9,7 +9,8 @@ import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
 
 import java.util.List;
 
-/// Removes from a snapshot what the stage of free play would show differently in each run.
+/// Removes the values that differ between runs from a snapshot, so that the stage of free play
+/// always looks the same.
 public final class RepeatableSnapshot {
     private RepeatableSnapshot() {}
 
@@ -35,7 +36,8 @@ public final class RepeatableSnapshot {
                 now.diagnostics());
     }
 
-    /// Chance decides their numbers, and whether a fault holds a request or its answer.
+    /// Removes the frames: their numbers are random, and so is whether a fault holds a request or
+    /// its response.
     private static FrameTraffic withoutFrames(FrameTraffic traffic) {
         return new FrameTraffic(
                 traffic.paused(),
@@ -64,7 +66,7 @@ public final class RepeatableSnapshot {
                 group.shares());
     }
 
-    /// A wrong port stays, because the lesson has chosen it.
+    /// Sets the ports to 0. A wrong advertised port stays, because the lesson has chosen it.
     private static NodeView withoutPorts(NodeView node) {
         return new NodeView(
                 node.id(),
@@ -83,7 +85,8 @@ public final class RepeatableSnapshot {
                 node.faults());
     }
 
-    /// A client asks any broker for metadata. So only the links with records stay, without rates.
+    /// Keeps only the links that carried records, without rates, because a client may ask any
+    /// broker for metadata.
     private static ClientView withoutRequests(ClientView client) {
         List<Link> links =
                 client.links().stream()

@@ -9,9 +9,10 @@ import java.util.List;
 
 /// A picture of the window, and its text.
 ///
-/// @param name of its file, without the ending
+/// @param name the file name, without the extension
 /// @param varying the area of the stage in pixels, if it differs from run to run; else null
-/// @param parts of the stage in pixels. If something in a part varies, the rest of it may move
+/// @param parts the areas into which the stage is divided, in pixels. If an element of a part
+///   varies, the rest of that part may move
 /// @param ignored the areas beside the stage that are not compared
 /// @param positional the areas that change when a step is inserted or removed elsewhere
 public record Screenshot(

@@ -16,8 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/// What the student of a still picture reads beside the stage, one thing a line. It has no buttons
-/// and no hints on using the window, because they depend on its size.
+/// Collects the texts beside the stage in a still picture, one per line. It leaves out buttons and
+/// hints on using the window, because they depend on the window size.
 final class ShownWords {
     private ShownWords() {}
 

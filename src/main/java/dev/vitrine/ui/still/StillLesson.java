@@ -33,8 +33,8 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/// Fills a [StillWindow] with a lesson, and looks at it wherever the lesson would wait for its
-/// student. Nobody answers.
+/// Plays a lesson in a [StillWindow], and lets a subclass inspect the window wherever the lesson
+/// would wait for its student. Questions are not answered.
 ///
 /// | name | what the student sees in step 2.3 |
 /// |---|---|
@@ -55,7 +55,8 @@ public abstract class StillLesson extends ForwardingAudience implements AutoClos
     private final StillWindow window;
     private final LessonModel model;
 
-    /// Fills the model as in the window. It gets no call that waits for the student.
+    /// Updates the lesson model as in the real window. Calls that wait for the student are not
+    /// forwarded to it.
     private final LessonPlay play;
 
     private String step = "";
@@ -66,7 +67,7 @@ public abstract class StillLesson extends ForwardingAudience implements AutoClos
     /// The state after the last step, which the next one shows until it acts.
     private PlayedLesson.State shown = PlayedLesson.State.EMPTY;
 
-    /// @param next gets all calls, too
+    /// @param next the audience to which all calls are forwarded
     /// @param library in the language of the lesson
     StillLesson(
             Audience next,
@@ -97,7 +98,8 @@ public abstract class StillLesson extends ForwardingAudience implements AutoClos
         return next;
     }
 
-    /// The cluster's time waits for the JavaFX thread, which can be busy for seconds.
+    /// Runs a query on the JavaFX thread. The cluster is paused meanwhile, because that thread can
+    /// be busy for seconds.
     final <T> T askWindow(Supplier<T> question) {
         return played.whilePaused(() -> HeadlessDrawing.of(question));
     }
@@ -110,10 +112,10 @@ public abstract class StillLesson extends ForwardingAudience implements AutoClos
                 });
     }
 
-    /// The window shows one of the moments. On the player's thread.
+    /// Called on the player's thread when the window shows the moment with this name.
     abstract void lookAt(String name, StillWindow shownIn);
 
-    /// The state on the stage.
+    /// The snapshot on the stage; the left one if there are two clusters.
     final Snapshot shown() {
         return shown.left();
     }
@@ -265,7 +267,7 @@ public abstract class StillLesson extends ForwardingAudience implements AutoClos
         play.show(() -> model.review().replayableProperty().set(false));
     }
 
-    /// Looks at the page *In your program*, after the last step or after its controls.
+    /// Shows and inspects the page *In your program*, after the last step or after its controls.
     final void takeCode(CodePage page) {
         play.show(() -> {
             model.finish();

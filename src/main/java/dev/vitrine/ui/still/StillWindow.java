@@ -44,12 +44,11 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// The window with a lesson, never shown on a screen, for still pictures. It leaves out what
-/// differs between two runs: moving dots, ports, the order of records from several partitions, the
-/// sentence on what just happened, and the views beside the stage, which show times. On the JavaFX
-/// thread.
+/// An off-screen lesson window for still pictures. It leaves out the parts that differ between two
+/// runs: moving dots, ports, the order of records from several partitions, the sentence on what
+/// just happened, and the views beside the stage, which show times. Use it on the JavaFX thread.
 final class StillWindow implements AutoCloseable {
-    /// In pixels: how far a shape's colour reaches beyond its bounds.
+    /// In pixels: how far anti-aliasing reaches beyond a shape's bounds.
     private static final double SMOOTHED_EDGE = 1;
 
     private final VitrineWindow window;
@@ -100,7 +99,7 @@ final class StillWindow implements AutoCloseable {
         return window.layout();
     }
 
-    /// Shows what a step points at.
+    /// Applies the view directive of a step, such as its selection.
     void follow(ViewDirective.Resolved directive) {
         window.layout().follow(directive);
         window.layout().view().showPicture(null, false);
@@ -109,7 +108,7 @@ final class StillWindow implements AutoCloseable {
         }
     }
 
-    /// The state of a second cluster, for the next [#show].
+    /// Sets the snapshot of the second cluster, for the next [#show].
     void showRight(Snapshot snapshot) {
         window.layout().showRight(snapshot);
         if (panels != null) {
@@ -141,7 +140,8 @@ final class StillWindow implements AutoCloseable {
         }
     }
 
-    /// Draws until the stage has all the records that it asks for.
+    /// Redraws until the drawing stops changing, so that the stage has all the records that it asks
+    /// for.
     private void settle(Runnable draw) {
         Drawing before = Drawing.EMPTY;
         for (int i = 0; i < StillRecords.DRAWINGS_MAX; i++) {
@@ -155,22 +155,23 @@ final class StillWindow implements AutoCloseable {
         }
     }
 
-    /// The stage draws the signs of a step from its start. Chance decides a broker's port, and
-    /// which broker a client asks for metadata.
+    /// Notes whether the step refers to a sign that varies between runs: a broker's port, or the
+    /// broker that a client asks for metadata. The stage draws the signs of a step from its start.
     void beginStep(Guidance step) {
         hasVaryingSign =
                 step.references().stream()
                         .anyMatch(each -> each.sign() == Sign.PORT || each.sign() == Sign.METADATA);
     }
 
-    /// The stage that is shown.
+    /// The visible stage: that of the lesson view or that of free play.
     DrawingView stage() {
         return panels == null || layout().isShown() ? layout().stage() : panels.stage();
     }
 
     Screenshot picture(String name) {
         stage().repaint();
-        // A scroll pane keeps a picture of its content, and only a window on a screen renews it.
+        // A scroll pane caches an image of its content, and only a window on a screen refreshes
+        // that cache.
         window.scene().getRoot().lookupAll(".viewport").forEach(each -> each.setCache(false));
         boolean stageVaries = varies || hasVaryingSign;
         return new Screenshot(
@@ -183,8 +184,9 @@ final class StillWindow implements AutoCloseable {
                 areasOf(Stream.of("." + LessonStyles.STEP_POSITION)));
     }
 
-    /// The bars show all steps, so a new step would change each picture. A coloured phrase and the
-    /// dot at a line of code take their colours from the stage, so they vary with it.
+    /// The areas that are not compared. The step bars show all steps, so a new step would change
+    /// each picture. A coloured phrase and the dot at a line of code take their colours from the
+    /// stage, so they vary with it.
     private List<Box> ignored(boolean stageVaries) {
         return areasOf(
                 Stream.concat(
@@ -204,7 +206,8 @@ final class StillWindow implements AutoCloseable {
         return Stream.iterate(node, Objects::nonNull, Node::getParent).allMatch(Node::isVisible);
     }
 
-    /// Each broker, and the clients with their wires at each side of the brokers.
+    /// Divides the stage into areas: one for each broker, and one at each side of the brokers for
+    /// the clients and their wires.
     private List<Box> parts() {
         List<Box> brokers =
                 stage().drawing().elements().stream()
@@ -247,7 +250,7 @@ final class StillWindow implements AutoCloseable {
                 layout().hidesCluster() ? List.of() : List.of(stage().description()));
     }
 
-    /// Records of several partitions arrive in any order.
+    /// Only with one partition is the order of received records repeatable.
     private static boolean readsOnePartition(String consumer, Snapshot snapshot) {
         ClientView client = snapshot.client(consumer);
         return client != null
@@ -259,7 +262,7 @@ final class StillWindow implements AutoCloseable {
     }
 
     private Box stageArea() {
-        // The parent scales the stage, and has whole pixels.
+        // The parent scales the stage, and its bounds are whole pixels.
         return areaOf(stage().getParent());
     }
 

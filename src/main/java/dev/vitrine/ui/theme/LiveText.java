@@ -19,11 +19,11 @@ import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.function.Supplier;
 
-/// The text of a control that follows the language of the window, until other code sets that text.
+/// Keeps the text of a control in the language of the window, until other code sets that text.
 ///
 /// The setters take an English text, and FXML files use them too: `LiveText.text="Pause"`.
 public final class LiveText implements InvalidationListener {
-    /// Each task is held by its control, and ends with it.
+    /// A weak set: only its control holds a task, so both are garbage collected together.
     private static final Set<Runnable> TASKS =
             Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
@@ -61,7 +61,7 @@ public final class LiveText implements InvalidationListener {
         TASKS.add(task);
     }
 
-    /// The language has changed. On the JavaFX thread.
+    /// Updates all texts after a change of the language. Call it on the JavaFX thread.
     public static void renewAll() {
         List.copyOf(TASKS).forEach(Runnable::run);
     }
@@ -96,7 +96,7 @@ public final class LiveText implements InvalidationListener {
         }
     }
 
-    /// One text for the tooltip and for screen readers.
+    /// Sets one text as the tooltip and as the text for screen readers.
     public static void setAccessibleTip(Node node, String english) {
         setTip(node, english);
         setAccessibleText(node, english);

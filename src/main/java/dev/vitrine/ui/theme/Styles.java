@@ -10,7 +10,7 @@ public final class Styles {
     /// The bar at the bottom: transport and timeline.
     public static final String BOTTOM_BAR = "v-bottom-bar";
 
-    /// A side panel; with [#RIGHT] at the right.
+    /// A side panel. Add [#RIGHT] for a panel at the right.
     public static final String PANEL = "v-panel";
 
     public static final String RIGHT = "v-right";
@@ -18,14 +18,14 @@ public final class Styles {
     /// A small heading in capitals.
     public static final String HEADING = "v-heading";
 
-    /// The title of what is inspected.
+    /// The title of the inspected subject.
     public static final String TITLE = "v-title";
 
     public static final String MUTED = "v-muted";
     public static final String STRONG = "v-strong";
     public static final String MONO = "v-mono";
 
-    /// A rounded label; with [#WARNING] coloured.
+    /// A rounded label. Add [#WARNING] to colour it.
     public static final String CHIP = "v-chip";
 
     public static final String WARNING = "v-warning";
@@ -33,7 +33,7 @@ public final class Styles {
     /// A framed box inside a panel.
     public static final String BOX = "v-box";
 
-    /// The main one of a row of buttons.
+    /// The main button of a row.
     public static final String PRIMARY = "v-primary";
 
     /// A button that is only an icon or a letter.

@@ -77,7 +77,7 @@ public enum Theme {
         }
     }
 
-    /// A colour of a palette, for JavaFX.
+    /// Converts a palette colour to a JavaFX colour.
     public static Color fx(Rgb color) {
         return Color.color(color.red(), color.green(), color.blue());
     }

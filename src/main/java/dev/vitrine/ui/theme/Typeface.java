@@ -38,7 +38,7 @@ public enum Typeface {
 
     /// Makes the fonts known by name to style sheets. Cheap after the first time.
     public static void load() {
-        // Naming the enum loads the fonts, once.
+        // Initialising the enum loads the fonts, once.
     }
 
     public Font at(double size) {

@@ -18,14 +18,14 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Locale;
 
-/// Draws rows of text: what the views that consist of text have in common.
+/// Shared drawing methods for the views that consist of rows of text.
 public final class TextCanvas {
     public static final double MARGIN = 16;
     public static final double GAP = 10;
     public static final double BADGE = 18;
     public static final Paint GROUND = Paint.of(Colour.STAGE);
 
-    /// The bar beside a selected row.
+    /// The width of the bar beside a selected row.
     private static final double MARK = 3;
 
     public final DrawingBuilder drawing;
@@ -36,16 +36,16 @@ public final class TextCanvas {
         this.drawing = new DrawingBuilder(measure);
     }
 
-    /// Writes the text, or as much of it as fits.
+    /// Draws the text, shortened to the width if necessary.
     ///
-    /// @return the right end
+    /// @return the x coordinate of its right end
     public double text(
             double x, double y, double width, String text, TextStyle style, Colour colour) {
         String fit = width <= 0 ? "" : drawing.fit(text, width, style);
         return fit.isEmpty() ? x : drawing.label(x, y, fit, style, colour, GROUND);
     }
 
-    /// A column's heading, in capitals.
+    /// Draws a column heading, in capitals.
     public void heading(double x, double y, double width, String words) {
         text(x, y, width, words.toUpperCase(Locale.ROOT), TextStyle.SMALL_STRONG, Colour.MUTED);
     }
@@ -97,22 +97,22 @@ public final class TextCanvas {
         drawing.add(new DrawnElement(id, role, text, state, tip, box, subject));
     }
 
-    /// `640 ms`, `1.5 s`
+    /// Formats a short duration: `640 ms`, `1.5 s`.
     public static String brief(long ms) {
         return ms < 1_000 ? say("%s ms", Math.max(0, ms)) : NumberFormats.duration(ms);
     }
 
-    /// `60 s`, `5 min`, `1 h`
+    /// Formats a duration for a time axis: `60 s`, `5 min`, `1 h`.
     public static String axis(long ms) {
         return ms < 120_000 ? ms / 1_000 + " s" : NumberFormats.duration(ms);
     }
 
-    /// `once`, `12 times`
+    /// Formats a count: `once`, `12 times`.
     public static String times(long count) {
         return count == 1 ? say("once") : say("%s times", NumberFormats.grouped(count));
     }
 
-    /// A sentence in the middle of an empty view.
+    /// Draws a message in the middle of an empty view.
     public void middle(String words) {
         drawing.emptyMessage(input.width(), input.height(), words);
     }

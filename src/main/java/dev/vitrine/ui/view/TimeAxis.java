@@ -27,7 +27,7 @@ public record TimeAxis(
         return left + (ms - fromMs) / (toMs - fromMs) * (right - left);
     }
 
-    /// Like [#x], but at an edge for times that the axis does not show.
+    /// The x coordinate of a time. It is not clamped, so it may lie outside the axis.
     public double x(long ms) {
         return x((double) ms);
     }
@@ -57,7 +57,7 @@ public record TimeAxis(
         return spanToMs >= fromMs && spanFromMs <= toMs;
     }
 
-    /// `00:41.812`: a time as the run's clock shows it, to the millisecond.
+    /// Formats a time since the start of the run, to the millisecond: `00:41.812`.
     public String exactTime(long ms) {
         return NumberFormats.minutes(ms - startMs, 3);
     }

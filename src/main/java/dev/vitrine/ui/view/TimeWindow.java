@@ -31,12 +31,12 @@ public final class TimeWindow {
     private long untilMs = NOW;
     private @Nullable TimeAxis shown;
 
-    /// @param viewId the id of the view
+    /// @param viewId the prefix of the id of the button that returns to now
     public TimeWindow(String viewId) {
         buttonId = viewId + "-now";
     }
 
-    /// The axis for the next drawing.
+    /// Returns the axis for the next drawing, and keeps it to interpret gestures.
     public TimeAxis axis(double left, double right, long startMs, long nowMs) {
         long until = untilMs == NOW ? nowMs : Math.min(untilMs, nowMs);
         TimeAxis axis = new TimeAxis(until - spanMs, until, left, right, startMs, nowMs);
@@ -44,12 +44,15 @@ public final class TimeWindow {
         return axis;
     }
 
-    /// The view has nothing to scroll.
+    /// Forgets the axis when the view has nothing to scroll. Gestures are then ignored.
     public void clear() {
         shown = null;
     }
 
-    /// @param sinceMs the earliest time that has something to show
+    /// Zooms or scrolls the time span.
+    ///
+    /// @param sinceMs the earliest time for which the view has data
+    /// @return whether the gesture was applied
     public boolean moved(Gesture gesture, long sinceMs) {
         TimeAxis axis = shown;
         if (axis == null) {

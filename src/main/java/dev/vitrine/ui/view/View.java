@@ -11,15 +11,15 @@ public interface View extends DrawingSource {
     /// The title of its tab.
     String title();
 
-    /// What it shows, in a sentence.
+    /// One sentence that says what the view shows.
     String purpose();
 
-    /// Whether its drawing has a height of its own, so that more room would stay empty.
+    /// Whether the drawing has a height of its own, so that extra space would stay empty.
     default boolean hasOwnHeight() {
         return false;
     }
 
-    /// Its controls. They are beside the tabs while the view is shown.
+    /// The view's controls, which stand beside the tabs while the view is shown.
     default List<Node> tools() {
         return List.of();
     }

@@ -17,11 +17,12 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Cuts a drawing into the horizontal bands that have content. On a low screen the page's script
-/// first shortens the gaps between them. Then it folds bands away, those with the highest rank
-/// first.
+/// Cuts a drawing into the horizontal bands that have content. On a screen of little height, the
+/// page's script first shortens the gaps between the bands. Then it folds bands away, starting with
+/// the highest rank.
 final class Bands {
-    /// A higher plate is a card or a frame, whose empty parts may get shorter.
+    /// The maximum height of a plate that counts as content. A taller plate is a card or a frame,
+    /// whose empty parts may be shortened.
     private static final double SOLID_MAX = 44;
 
     /// A tall element, such as a log or a frame, keeps only this many bands at its top.
@@ -29,37 +30,37 @@ final class Bands {
 
     private static final double ABOVE_NAME = 14;
 
-    /// A smaller path is a sign, such as a tick.
+    /// The maximum size of a path that counts as content. Such a path is a sign, such as a tick.
     private static final double SIGN_MAX = 22;
 
     private static final double SIGN_TO_RECORD_MAX = 60;
     private static final double SPACING = 1;
 
-    /// A band that reaches no further into a log belongs to its neighbour.
+    /// A band that overlaps a log by no more than this many pixels belongs to the log's neighbour.
     private static final double TOUCH = 4;
 
     private static final Set<Role> CARDS =
             Set.of(Role.BROKER, Role.CLIENT, Role.GROUP, Role.MEMBER);
 
-    /// The first thing that each phrase names, and the name of the card that it is on. It is never
-    /// folded.
+    /// The rank of the first element that each phrase names, and of the name of its card. These
+    /// bands are never folded.
     private static final int NEEDED = 0;
 
-    /// What explains needed things: the setting above each of two clusters, the topic and the
-    /// broker of a row, the group of a member, and the second line of a long sign. It is folded
-    /// last.
+    /// The rank of the captions of needed elements: the setting above each of two clusters, the
+    /// topic and the broker of a row, the group of a member, and the second line of a long sign.
+    /// These bands are folded last.
     private static final int CAPTION = 1;
 
-    /// The other things of a phrase, such as the second follower, and the records of a log at which
-    /// it names a sign.
+    /// The rank of a phrase's other elements, such as the second follower, and of the records at a
+    /// sign that the phrase names.
     private static final int NAMED = 2;
 
     private static final int RECORDS = 3;
 
-    /// The rest of a card that the text names.
+    /// The rank of the rest of a card that the text names.
     private static final int NEAR = 4;
 
-    /// The first line of any other card.
+    /// The rank of the first line of any other card.
     private static final int HEADING = 5;
 
     private static final int OTHER = 6;
@@ -74,9 +75,9 @@ final class Bands {
 
     private Bands() {}
 
-    /// @param more further places with content
+    /// @param more further areas with content
     /// @param named for each phrase or control, its elements
-    /// @return from top to bottom
+    /// @return the bands from top to bottom
     static List<Band> of(
             Drawing drawing,
             List<Box> more,
@@ -150,14 +151,14 @@ final class Bands {
                 .min(Comparator.comparingDouble(each -> Math.abs(each.centreY() - sign.centreY())));
     }
 
-    /// A label of something else may lie on the upper edge of a card.
+    /// The bounds of a card without its upper edge, where a label of another element may lie.
     private static Box fromName(DrawnElement card) {
         Box box = card.bounds();
         double above = Math.min(ABOVE_NAME, box.height() / 2);
         return new Box(box.x(), box.y() + above, box.width(), box.height() - above);
     }
 
-    /// Whether it is a list or a frame whose first line makes sense alone.
+    /// Whether the element is a list or a frame whose first line makes sense alone.
     private boolean isLongSign(DrawnElement thing, List<Box> records) {
         List<Band> own = bands.stream().filter(band -> band.reaches(thing.bounds())).toList();
         return thing.role() == Role.SIGN
@@ -173,12 +174,14 @@ final class Bands {
                 1);
     }
 
-    /// The first band of a box stays as long as any other.
+    /// Gives the first band of a box the lowest rank in that box, so that it stays as long as any
+    /// other band.
     private void keepName(Box box) {
         raise(box, rankOf(box), 1);
     }
 
-    /// Without its heading, a row would seem to belong to the topic above.
+    /// Keeps the topic heading of each row. Without it, the row would seem to belong to the topic
+    /// above.
     private void keepTopics(Drawing drawing) {
         List<DrawnElement> headings =
                 drawing.elements().stream()
@@ -202,7 +205,8 @@ final class Bands {
         }
     }
 
-    /// Of two bands with one rank, the script folds the lower one first.
+    /// Gives a caption the rank of its element, but not less than `CAPTION`. An equal rank is
+    /// enough, because the script then folds the lower band first.
     private void keepCaption(Box caption, Box thing) {
         raise(caption, Math.max(CAPTION, rankOf(thing)), 1);
     }
@@ -229,7 +233,7 @@ final class Bands {
         };
     }
 
-    /// @param box begins no higher than the one before
+    /// @param box must not begin above the previous box
     private void add(Box box) {
         int from = (int) Math.max(0, Math.floor(box.y() - SPACING));
         int to = (int) Math.ceil(box.bottom() + SPACING);
@@ -240,7 +244,7 @@ final class Bands {
         bands.add(new Band(last.from, Math.max(last.to, to), OTHER));
     }
 
-    /// Gives the first bands of a box at least a rank.
+    /// Raises the priority of the first bands of a box: their rank becomes at most `rank`.
     private void raise(Box box, int rank, int countMax) {
         IntStream.range(0, bands.size())
                 .filter(i -> bands.get(i).reaches(box))

@@ -16,18 +16,19 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Parts of the wide drawing below the narrow one. They have what the text names and the narrow
-/// drawing has no room for, such as the first records of a long log.
+/// Excerpts of the wide drawing that are shown below the narrow drawing. They show elements that
+/// the text refers to and that do not fit into the narrow drawing, such as the first records of a
+/// long log.
 final class CloseUps {
-    /// Further parts would leave no room for the drawing itself.
+    /// More parts would leave no space for the drawing itself.
     private static final int PARTS_MAX = 4;
 
     private static final double MARGIN = 6;
     private static final double SPACING = 10;
     private static final double HEIGHT_MAX = 200;
 
-    /// @param from in the wide drawing
-    /// @param to in the narrow one, with the same size
+    /// @param from the area in the wide drawing
+    /// @param to the area in the narrow drawing, of the same size
     record Part(Box from, Box to) {}
 
     private final Drawing narrow;
@@ -41,7 +42,7 @@ final class CloseUps {
         this.wide = wide;
         this.references = references;
         this.elements = new ArrayList<>(narrow.elements());
-        // A tall part may also have what another phrase names.
+        // Tallest first, because a tall part may also contain the elements of another phrase.
         for (Reference each :
                 references.stream()
                         .sorted(Comparator.comparingDouble(this::heightOf).reversed())
@@ -65,7 +66,7 @@ final class CloseUps {
                 .isEmpty();
     }
 
-    /// As many neighbours as fit share a part.
+    /// Adds parts that show these elements. As many neighbouring elements as fit share one part.
     private void add(List<DrawnElement> named) {
         List<DrawnElement> left = new ArrayList<>(named);
         double width = narrow.width() - 2 * MARGIN;
@@ -89,7 +90,7 @@ final class CloseUps {
             Box to = new Box(MARGIN, height(), width, from.height());
             parts.add(new Part(from, to));
             List<DrawnElement> shown = left.subList(0, count);
-            // Another phrase needs no further part for what this one has anyway.
+            // Another phrase needs no part of its own if this part contains all its elements.
             Stream<DrawnElement> others =
                     references.stream()
                             .filter(each -> !shows(elements, each))
@@ -112,7 +113,8 @@ final class CloseUps {
         }
     }
 
-    /// A sign makes no sense without the records at which it stands.
+    /// The bounds of a sign, extended to a record at which it stands. A sign makes no sense without
+    /// its records.
     private Box withRecords(DrawnElement sign) {
         Box box = sign.bounds();
         return wide.elements().stream()
@@ -137,7 +139,7 @@ final class CloseUps {
         return parts;
     }
 
-    /// The narrow drawing with the room and the elements of the parts.
+    /// The narrow drawing, extended by the height and the elements of the parts.
     Drawing drawing() {
         return new Drawing(narrow.width(), height(), narrow.shapes(), elements);
     }
@@ -152,8 +154,8 @@ final class CloseUps {
                 .toList();
     }
 
-    /// For the author of the lesson: what a phone lacks even with these parts, and which names it
-    /// cuts.
+    /// Warnings for the author of the lesson: references that a phone cannot show even with these
+    /// parts, and labels that it shortens.
     ///
     /// @param step empty for a page of code
     List<String> warnings(String step) {
@@ -182,7 +184,7 @@ final class CloseUps {
         return all;
     }
 
-    /// The labels of the narrow drawing that overlap or stand at the wrong thing. An element that
+    /// The labels of the narrow drawing that overlap or stand at the wrong element. An element that
     /// is cut off is no fault here: a close-up shows it if the text refers to it.
     List<String> labelFaults(String step) {
         return new StageMeasure(narrow)
@@ -199,8 +201,8 @@ final class CloseUps {
         return step.isEmpty() ? "beside the code" : "in step " + step;
     }
 
-    /// The labels on the things of a phrase that end in an ellipsis. An ellipsis alone says that a
-    /// batch goes on, and is no cut label.
+    /// The labels on the elements of a phrase that are shortened with an ellipsis. An ellipsis
+    /// alone does not count: it says that a batch continues.
     private static List<String> cutLabels(Drawing drawing, Reference reference) {
         List<DrawnElement> named = ReferencedElements.of(reference, drawing.elements()).elements();
         return LayoutFaults.flat(drawing.shapes()).stream()

@@ -16,7 +16,8 @@ import java.util.List;
 final class CodeSection {
     private CodeSection() {}
 
-    /// @param named their places in this list tie lines to rings on the stage
+    /// @param named the referenced elements; an index in this list ties a line of code to its rings
+    ///   on the stage
     static String of(Lesson lesson, CodePage page, List<ReferencedElements> named) {
         Html html = new Html();
         html.open("div", "id", "program")

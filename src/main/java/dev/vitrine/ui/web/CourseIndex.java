@@ -160,7 +160,7 @@ final class CourseIndex {
         html.close("ul").close("section");
     }
 
-    /// What the search finds besides the text of a card.
+    /// The search keywords of a lesson, in addition to the text of its card.
     private String words(Lesson lesson) {
         return Stream.of(
                         lesson.tags().stream(),
@@ -174,7 +174,8 @@ final class CourseIndex {
         return library.glossary().namesAndSettings(term);
     }
 
-    /// A question leads to its step, and unfolds to its entry of the glossary.
+    /// Writes the list of questions. Each question unfolds to its glossary entry and a link to its
+    /// step.
     private void questions(Html html) {
         List<CourseQuestion> questions = library.questions();
         if (questions.isEmpty()) {

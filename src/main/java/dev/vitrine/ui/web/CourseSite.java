@@ -15,7 +15,7 @@ import java.util.Optional;
 
 /// The files of a course as a static site: `index.html`, and a page for each lesson in `lessons`.
 ///
-/// @param lessons those that get a page, in order
+/// @param lessons the lessons that get a page, in order
 public record CourseSite(LessonLibrary library, List<Lesson> lessons) {
     public static final String INDEX = "index.html";
 
@@ -41,7 +41,8 @@ public record CourseSite(LessonLibrary library, List<Lesson> lessons) {
         return URLEncoder.encode(lesson.id(), StandardCharsets.UTF_8).replace("+", "%20") + ".html";
     }
 
-    /// The page of an exercise has only its task, so it is never the next one.
+    /// The link to the next lesson skips exercises, because the page of an exercise has only its
+    /// task.
     public CourseLinks linksOf(Lesson lesson) {
         Optional<Lesson> next =
                 lessons.stream()
@@ -55,11 +56,11 @@ public record CourseSite(LessonLibrary library, List<Lesson> lessons) {
                 next.map(Lesson::title).orElse(""));
     }
 
-    /// The page of the course.
+    /// The HTML of the course's page.
     ///
     /// @param front the beginning of a lesson, for the first screen: a step that acts, and a turn.
     ///   Null for none
-    /// @param pictures those of the cards, by the ids of the lessons
+    /// @param pictures the drawings on the cards, by lesson id
     public String index(@Nullable LessonPage front, Map<String, Drawing> pictures) {
         return new CourseIndex(this, front, pictures).write();
     }

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.Map;
 
-/// What the script of a lesson's page reads. `types.d.ts` has the same types.
+/// The data that the script of a lesson's page reads. `types.d.ts` has the same types.
 ///
 /// @param caseNumber as in the file with a student's answers
 /// @param counts whether the lesson is finished at its last moment. A challenge or a puzzle is not:
@@ -16,13 +16,14 @@ record LessonData(
         boolean counts,
         List<Moment> moments,
         Map<String, Asked> questions) {
-    /// A place at which the lesson waits for the student.
+    /// A point at which the lesson waits for the student.
     ///
-    /// @param name as that of a screenshot: `2.3-ask`
+    /// @param name like the name of a screenshot: `2.3-ask`
     /// @param step such as `2.3`
     /// @param button the text of the main button
-    /// @param shots the movement that leads here, like `narrowShots`
-    /// @param isResult whether the movement shows what the step did. Otherwise only the layout
+    /// @param shots the animation that leads to this moment; `narrowShots` is that of the narrow
+    ///   format
+    /// @param isResult whether the animation shows what the step did. Otherwise only the layout
     ///   changes
     /// @param views by the student's answer; the empty key stands for all other answers
     record Moment(

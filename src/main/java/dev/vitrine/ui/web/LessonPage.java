@@ -40,14 +40,14 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Collects the moments of a lesson from the model of its window, and writes them as a page. One
-/// thread at a time may call.
+/// Collects the moments of a lesson from the model of its window, and writes them as a web page.
+/// Only one thread at a time may use it.
 public final class LessonPage {
-    /// A movement goes on after this many equal frames. Nobody wants to watch a wait in which
+    /// Further equal frames are dropped from an animation. Nobody wants to watch a wait in which
     /// nothing changes.
     private static final int EQUAL_FRAMES_MAX = 15;
 
-    /// An answer that is wrong, and has no place on the stage.
+    /// Stands for any wrong answer that has no spot on the stage.
     private static final long OTHER_ANSWER = Long.MIN_VALUE;
 
     private final Lesson lesson;
@@ -66,14 +66,14 @@ public final class LessonPage {
     private String desk = "";
     private String advice = "";
 
-    /// @param description of the stage that the model shows
+    /// @param description supplies the description of the stage that the model shows
     public LessonPage(Lesson lesson, LessonModel model, Supplier<String> description) {
         this.description = description;
         this.lesson = lesson;
         this.model = model;
     }
 
-    /// A frame of the movement that leads to the next moment.
+    /// Adds a frame to the animation that leads to the next moment.
     public void addFrame(PageFormat format, Drawing drawing) {
         frames.checkSize();
         List<Shot> shots = this.shots.computeIfAbsent(format, _ -> new ArrayList<>());
@@ -90,9 +90,9 @@ public final class LessonPage {
         }
     }
 
-    /// What a diagnosis shows in place of the stage from now on.
+    /// Sets the counts and outputs that a diagnosis shows in place of the stage from now on.
     ///
-    /// @param outputs of its commands, by the texts of their buttons
+    /// @param outputs the outputs of its commands, by the texts of their buttons
     public void setDesk(Snapshot snapshot, Map<String, List<CommandOutput>> outputs) {
         desk = StepText.desk(snapshot, outputs);
     }
@@ -102,18 +102,18 @@ public final class LessonPage {
         advice = title.isEmpty() ? "" : say("Repeat “%s”", title);
     }
 
-    /// What the last page proposes to try; may be empty.
+    /// Adds a suggestion to *Try this* on the last page. An empty text is ignored.
     public void addVariation(String text) {
         if (!text.isEmpty()) {
             variations.add(text);
         }
     }
 
-    /// Adds what the model shows now, once for each answer that a student can give. On the JavaFX
-    /// thread.
+    /// Adds the model's current state as a moment, with a view for each answer that a student can
+    /// give. On the JavaFX thread.
     ///
     /// @param isResult whether the frames since the last moment show what the step did
-    /// @param stage draws what the model shows
+    /// @param stage draws the stage for the model's current state
     public void addMoment(
             String name, String step, boolean isResult, Function<PageFormat, Drawing> stage) {
         ShownQuestion asked = model.questionProperty().get();
@@ -201,7 +201,8 @@ public final class LessonPage {
                 description.get().lines().toList());
     }
 
-    /// A page cannot kill any broker, and a phone needs the room.
+    /// Removes the kill and restart buttons that are not part of the student's turn. They do not
+    /// work on a page, and a phone needs the space.
     private static Drawing withoutIdleButtons(Drawing drawing) {
         List<DrawnElement> idle =
                 drawing.elements().stream()
@@ -270,7 +271,7 @@ public final class LessonPage {
         };
     }
 
-    /// The whole file.
+    /// Returns the complete HTML file.
     ///
     /// @param handout the same run as a page without scripts
     public String write(String handout, CourseLinks course) {
@@ -348,12 +349,12 @@ public final class LessonPage {
         return WebPage.of(handout, lesson.title(), lesson.summary(), html, frames.colors());
     }
 
-    /// Where a phone cannot show what a text names.
+    /// Warnings about references that a phone cannot show.
     public List<String> warnings() {
         return List.copyOf(warnings);
     }
 
-    /// Where labels overlap on a phone, or stand at the wrong thing.
+    /// Warnings about labels that overlap on a phone, or stand at the wrong element.
     public List<String> labelFaults() {
         return List.copyOf(labelFaults);
     }

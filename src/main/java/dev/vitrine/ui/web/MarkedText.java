@@ -13,18 +13,19 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Writes the texts of one moment, with their phrases that refer to the stage and their glossary
-/// terms.
+/// Writes the texts of one moment as HTML. It marks the phrases that refer to the stage, and links
+/// glossary terms.
 final class MarkedText {
     private final Html html;
     private final Glossary glossary;
     private final List<ReferencedElements> named;
     private final List<GlossaryTerm> introduced;
 
-    /// A term is a link only where it comes first.
+    /// The terms that are linked already. Only the first mention of a term is a link.
     private final Set<GlossaryTerm> linked = new HashSet<>();
 
-    /// @param named their places in this list tie phrases to rings on the stage
+    /// @param named the referenced elements; an index in this list ties a phrase to its rings on
+    ///   the stage
     /// @param introduced the terms that the lesson explains
     MarkedText(
             Html html,
@@ -73,7 +74,7 @@ final class MarkedText {
         html.close("p");
     }
 
-    /// A list of terms, in which each is a link.
+    /// Writes a paragraph in which every glossary term is a link.
     void list(String text, String style) {
         html.open("p", "class", style);
         part(text, 0, text.length(), glossary.mentions(text));

@@ -13,8 +13,8 @@ import java.util.Base64;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 
-/// Values for the script of a page: a line of JSON for each, in gzip and Base64. So no text of a
-/// user can end the element that holds them.
+/// Packs values for the script of a page: a line of JSON for each, in gzip and Base64. Thus no text
+/// of a user can close the HTML element that holds the values.
 final class PackedJson {
     private static final ObjectMapper JSON = new ObjectMapper();
 

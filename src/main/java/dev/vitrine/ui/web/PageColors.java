@@ -32,7 +32,8 @@ final class PageColors {
         return known.computeIfAbsent(paint, _ -> variable(paint, DARK.inPlaceOf(paint, LIGHT)));
     }
 
-    /// Letters on a cell are dark or light, as the colour of the cell in each theme needs it.
+    /// The colour of a label. Text on a cell is dark or light, depending on the cell's colour in
+    /// each theme.
     String ofLetters(Shape.Label label) {
         Paint paint = label.paint();
         return paint.equals(Paint.of(LIGHT.letterOn(label.on())))

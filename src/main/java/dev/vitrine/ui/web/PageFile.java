@@ -11,7 +11,7 @@ import java.nio.file.Path;
 public final class PageFile {
     private PageFile() {}
 
-    /// The title of a run's page: the name of a file without its ending.
+    /// The title of a run's page: the file name without its extension.
     public static String titleOf(Path file) {
         return String.valueOf(file.getFileName()).replaceFirst("(?<=.)\\.[^.]*$", "");
     }

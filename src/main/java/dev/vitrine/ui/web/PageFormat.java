@@ -1,12 +1,11 @@
 package dev.vitrine.ui.web;
 
-/// The sizes at which a page has the stage, in pixels of the drawing. The browser enlarges it by
-/// 12/11, so that its smallest letters have 12 pixels.
+/// The sizes of the stage on a web page, in pixels of the drawing. The browser enlarges the stage
+/// by 12/11, so that its smallest text has 12 pixels.
 public enum PageFormat {
-    /// For a laptop: the page's script takes it from 1 260 pixels on.
+    /// For a laptop. The page's script uses this format from a width of 1 260 pixels.
     WIDE(1_152, 440, 500),
-    /// For a phone of 390 pixels, and beside the text. The script takes out the height that is
-    /// empty.
+    /// For a phone of 390 pixels, and beside the text. The script removes empty vertical space.
     NARROW(357, 560, 1_160);
 
     private final double width;

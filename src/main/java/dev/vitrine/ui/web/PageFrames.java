@@ -23,19 +23,21 @@ import java.util.stream.Stream;
 /// All drawings of a page. Each shape is stored once, as SVG, and a frame is a list of the numbers
 /// of its shapes.
 public final class PageFrames {
-    /// The size of all shapes and frames before compression. A browser holds them in memory.
+    /// The maximum size of all shapes and frames before compression. A browser holds them in
+    /// memory.
     public static final long BYTES_MAX = 128L << 20;
 
-    /// @param shapes each number as its difference to the one before, which compresses better
+    /// @param shapes each shape number as its difference from the previous number, which compresses
+    ///   better
     private record Frame(double width, double height, List<Integer> shapes) {}
 
-    /// @param height its top and its bottom, so that the script puts it only into the strips that
-    ///   it reaches
+    /// @param height the top and bottom y coordinates, so that the script puts the shape only into
+    ///   the strips that it reaches
     private record Svg(List<Long> height, String markup) {}
 
     private final PageColors colors = new PageColors();
 
-    /// By a shape, or by the SVG of a close-up.
+    /// The number of each stored shape. The key is a shape, or the SVG of a close-up.
     private final Map<Object, Integer> numbers = new HashMap<>();
 
     private final PackedJson shapes = new PackedJson();
@@ -44,7 +46,7 @@ public final class PageFrames {
     private @Nullable Frame last;
     private int lastNumber;
 
-    /// @param advice what the user reads if the page gets too large
+    /// @param advice the error message if the page gets too large
     PageFrames(String advice) {
         this.advice = advice;
     }
@@ -55,7 +57,7 @@ public final class PageFrames {
         return add(drawing, List.of());
     }
 
-    /// The same with close-ups.
+    /// Adds a narrow drawing with its close-ups, and returns the number of its frame.
     int add(CloseUps closeUps) {
         return add(
                 closeUps.drawing(),
@@ -119,7 +121,7 @@ public final class PageFrames {
         return colors;
     }
 
-    /// The stage of a page with its drawings.
+    /// Writes the HTML of the stage and the data of all drawings.
     void writeTo(Html html) {
         html.open("div", "id", "pictures");
         html.open(

@@ -7,7 +7,7 @@ import dev.vitrine.ui.model.BuildInfo;
 
 /// The parts that the pages of lessons, runs and courses share. The script finds them by their ids.
 final class PageParts {
-    /// Characters of a student's name.
+    /// The maximum length of a student's name.
     private static final int NAME_CHARS_MAX = 100;
 
     private PageParts() {}
@@ -17,7 +17,7 @@ final class PageParts {
         header(html, title, coursePage, new Html());
     }
 
-    /// @param buttons those that only this kind of page has
+    /// @param buttons the buttons that only this kind of page has
     static void header(Html html, String title, String coursePage, Html buttons) {
         html.open("div", "id", "top")
                 .text("a", coursePage.isEmpty() ? "" : "‹ " + say("Lessons"), "href", coursePage)
@@ -45,7 +45,8 @@ final class PageParts {
                         + " application.");
     }
 
-    /// Has a link only if the build knows the project's address.
+    /// Writes a note that the page only replays a run. It has a download link only if the build
+    /// knows the project's address.
     static void application(Html html) {
         String address = BuildInfo.current().address();
         html.open("p")
@@ -60,7 +61,8 @@ final class PageParts {
                 .close("p");
     }
 
-    /// Saves the student's work as the file for the teacher.
+    /// Writes the controls that save the student's work as a file for the teacher, and load it
+    /// again.
     ///
     /// @param course the id of a teacher's own course; empty for Vitrine's
     static void saving(Html html, String course) {

@@ -34,18 +34,18 @@ final class RunMarks {
     private final long fromMs;
     private final NewsFeed feed = new NewsFeed();
 
-    /// The number of the newest change in the news so far.
+    /// The sequence number of the newest change in the news so far.
     private long markedSeq = -1;
 
-    /// By what they are about.
+    /// The key identifies the incident or the news item.
     private final Map<Object, Mark> marks = new LinkedHashMap<>();
 
-    /// @param fromMs what was over before is left out
+    /// @param fromMs incidents and news that ended before this time are left out
     RunMarks(long fromMs) {
         this.fromMs = fromMs;
     }
 
-    /// Takes the states of the run in their order.
+    /// Collects the marks of a snapshot. Pass the snapshots of the run in order.
     void take(Snapshot now) {
         if (marks.size() >= MARKS_MAX) {
             return;
@@ -67,7 +67,7 @@ final class RunMarks {
         markedSeq = fresh.stream().mapToLong(News::seq).max().orElse(markedSeq);
         News news = Headline.among(now, fresh, List.of()).map(Headline::news).orElse(null);
         if (news != null && news.atMs() >= fromMs) {
-            // A later state may know more of the same change.
+            // A later snapshot may know more about the same change, so replace the mark.
             List<ClusterChange> causes = causes(changes, CauseChain.find(changes, news.seq()));
             marks.put(news.id(), new Mark(news.atMs(), say(news.text()), false, causes));
         }

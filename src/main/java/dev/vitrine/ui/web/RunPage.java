@@ -50,7 +50,7 @@ public final class RunPage {
     /// The number of frames between two descriptions for screen readers.
     private static final int WORDS_EVERY = 25;
 
-    /// @param inWords null if an earlier frame has them
+    /// @param inWords the description for screen readers; null if that of an earlier frame applies
     private record Shot(int frame, String news, String time, @Nullable List<String> inWords) {}
 
     private final RunPart part;
@@ -75,16 +75,17 @@ public final class RunPage {
         this.marks = new RunMarks(part.fromMs());
         this.moment = run.at(part.fromMs());
         if (part.hasContents()) {
-            // A stage that can be explored shows the records where it has room.
+            // Only an interactive stage shows record contents where they fit.
             stage.setOnPress(_ -> false);
             stage.setContents(StillRecords.of(() -> moment));
         }
     }
 
-    /// The whole file; empty if it was stopped. Not for the JavaFX thread.
+    /// Returns the complete HTML file; empty if it was cancelled. Do not call it on the JavaFX
+    /// thread.
     ///
     /// @param zone for the times of day
-    /// @param goesOn gets the number of finished frames, and can stop
+    /// @param goesOn gets the number of finished frames, and returns false to cancel
     /// @throws PageTooLargeException with the advice to choose a part
     public static Optional<String> of(
             Recording recording, String title, RunPart part, ZoneId zone, IntPredicate goesOn) {
@@ -223,7 +224,7 @@ public final class RunPage {
         html.close("div").close("div").empty("span", "id", "clock").close("div");
     }
 
-    /// @param heading the element for the first line of each
+    /// @param heading the HTML tag for the first line of each mark
     private void marks(Html html, String heading) {
         List<Mark> all = marks.inOrder();
         html.text("h2", all.isEmpty() ? "" : say("What happened, and why"));

@@ -17,8 +17,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 
-/// The HTML on top of a drawing: the controls of the student's turn, the places that answer a
-/// question, and the rings that phrases light.
+/// The HTML overlay of a drawing: the controls of the student's turn, the clickable answers to a
+/// question, and the rings that highlight the elements of a phrase.
 final class StageSpots {
     private static final double RING_GAP = 3;
 
@@ -49,7 +49,7 @@ final class StageSpots {
             } else if (asked != null
                     && action != null
                     && action.verb() == DrawingAction.Verb.ANSWER) {
-                // The keyboard has the same answers below the stage.
+                // Not a button, because keyboard users have the same answers below the stage.
                 long answer = asked.answerAt(action.node()).orElseThrow();
                 html.empty(
                         "span",
@@ -71,7 +71,7 @@ final class StageSpots {
         return html.toString();
     }
 
-    /// The smallest is last, so that it gets the mouse.
+    /// The smallest ring is last, so that it lies on top and gets the mouse events.
     private static List<Ring> rings(List<ReferencedElements> named) {
         List<Ring> rings = new ArrayList<>();
         for (int i = 0; i < named.size(); i++) {
@@ -83,7 +83,8 @@ final class StageSpots {
         return rings;
     }
 
-    /// In pixels of the drawing. The script knows where these are on the screen.
+    /// Formats the edges of a box in pixels of the drawing. The script converts them to screen
+    /// coordinates.
     private static String place(Box box) {
         return String.format(
                 Locale.ROOT, "%.0f %.0f %.0f %.0f", box.x(), box.y(), box.right(), box.bottom());

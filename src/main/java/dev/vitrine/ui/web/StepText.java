@@ -25,7 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-/// What the student reads below the stage at one moment, as HTML.
+/// Writes the text below the stage at one moment, as HTML.
 final class StepText {
     private final Html html = new Html();
     private final LessonModel model;
@@ -150,9 +150,9 @@ final class StepText {
                 .close("p");
     }
 
-    /// What a diagnosis shows in place of the stage.
+    /// The HTML that a diagnosis shows in place of the stage: counts and command outputs.
     ///
-    /// @param outputs of its commands, by the texts of their buttons
+    /// @param outputs the outputs of its commands, by the texts of their buttons
     static String desk(Snapshot snapshot, Map<String, List<CommandOutput>> outputs) {
         Html html = new Html();
         for (List<DiagnosisCount> row :

@@ -15,10 +15,10 @@ import java.util.Base64;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// Adds a player to a page without scripts. That page is what remains on paper, and in a browser
-/// that runs no scripts.
+/// Adds a player to an HTML page that has no scripts. The original page is the fallback for
+/// printing, and for a browser that runs no scripts.
 public final class WebPage {
-    /// The modules of the script. Each needs only those before it.
+    /// The modules of the script. Each depends only on the modules before it.
     private static final List<String> SCRIPTS =
             List.of(
                     "dom.js",
@@ -35,7 +35,7 @@ public final class WebPage {
 
     private WebPage() {}
 
-    /// @param sheet a whole document
+    /// @param sheet a complete HTML document
     /// @param player the content of the player
     /// @param description for the preview of a link, like `title`
     static String of(
@@ -67,7 +67,7 @@ public final class WebPage {
                 .toString();
     }
 
-    /// A page that has nothing to play, with the links of the others.
+    /// Builds a page without a player, with the same navigation links as the other pages.
     static String ofSheet(String sheet, String title, String description, CourseLinks course) {
         Html back =
                 new Html()
@@ -90,7 +90,7 @@ public final class WebPage {
                 .toString();
     }
 
-    /// A whole page with test results, in English.
+    /// Builds a complete HTML page with test results, in English.
     public static String ofReport(String title, Html body) {
         String script = text("report.js");
         return new Html()
@@ -124,7 +124,7 @@ public final class WebPage {
                 .open("meta", "property", "og:type", "content", "website");
     }
 
-    /// The browser runs only the page's own script, and loads nothing.
+    /// The Content Security Policy: the browser runs only the page's own script, and loads nothing.
     private static String policy(String script) {
         return "default-src 'none'; script-src 'sha256-"
                 + hash(script)

@@ -22,7 +22,7 @@ import java.util.function.ToDoubleFunction;
 /// A small chart with a few lines over time. Each line has its name and last value at its end.
 /// Events are marked.
 ///
-/// @param id of its elements
+/// @param id a part of the ids of its drawn elements
 /// @param more the groups that are left out, as text; empty for none
 record Chart(String id, String title, String unit, String more, List<Series> series) {
     private static final double LEFT = 42;
@@ -34,7 +34,9 @@ record Chart(String id, String title, String unit, String more, List<Series> ser
     private static final double APART = 8;
     private static final String NOW = english("now");
 
-    /// @param value negative where there is none
+    /// One line of the chart.
+    ///
+    /// @param value negative for a second that has no value
     record Series(String name, ToDoubleFunction<Second> value, Colour colour, Shape.Dash dash) {}
 
     /// An event that is marked on all charts.
@@ -102,7 +104,9 @@ record Chart(String id, String title, String unit, String more, List<Series> ser
         canvas.drawing.labelRight(x, y, text, TextStyle.SMALL, Colour.MUTED, TextCanvas.GROUND);
     }
 
-    /// @return where it ends and its last value, negative when there is none
+    /// Draws the line of one series.
+    ///
+    /// @return the y coordinate of its end, and its last value, which is negative if there is none
     private static double[] line(
             TextCanvas canvas, Series series, Axis axis, Box plot, double top) {
         List<Double> xs = new ArrayList<>();
@@ -137,7 +141,7 @@ record Chart(String id, String title, String unit, String more, List<Series> ser
         }
     }
 
-    /// Labels beside the ends of the lines, moved apart where they would overlap.
+    /// Draws the labels beside the ends of the lines, moved apart where they would overlap.
     private void endLabels(TextCanvas canvas, List<double[]> ends, Axis axis, Box plot) {
         List<Integer> order = new ArrayList<>();
         for (int i = 0; i < series.size(); i++) {
@@ -191,8 +195,8 @@ record Chart(String id, String title, String unit, String more, List<Series> ser
         pinText(canvas, axis, plot, y, left + APART, end - APART);
     }
 
-    /// Writes the most important events first, then the newest. Labels that would overlap are left
-    /// out.
+    /// Draws the labels of the events: the most important first, then the newest. Labels that would
+    /// overlap are left out.
     private static void pinText(
             TextCanvas canvas, Axis axis, Box plot, double y, double left, double right) {
         List<Pin> order = new ArrayList<>(axis.pins);
@@ -213,7 +217,7 @@ record Chart(String id, String title, String unit, String more, List<Series> ser
         }
     }
 
-    /// Values that the mouse shows, a column for one or a few seconds.
+    /// Adds the tooltip areas that show the values, one column for one or a few seconds.
     private void readings(TextCanvas canvas, Axis axis, Box plot) {
         if (axis.data.isEmpty()) {
             return;

@@ -42,7 +42,7 @@ import java.util.function.LongConsumer;
 /// Charts for the last minute, five minutes or hour. They share one time axis with marked events.
 /// Below them are all metrics.
 public final class ChartsView implements View {
-    /// The number of groups with a line; those with the most lag.
+    /// The maximum number of groups in the lag chart. The groups with the most lag are shown.
     static final int GROUPS_SHOWN_MAX = 4;
 
     private static final double COLUMN_MIN = 340;
@@ -79,7 +79,7 @@ public final class ChartsView implements View {
     private @Nullable ToggleGroup choice;
     private @Nullable Drawn drawn;
 
-    /// What the last drawing depends on. It is reused while nothing of this changes.
+    /// The cached drawing and its inputs. The drawing is reused while no input changes.
     private record Drawn(
             Metrics metrics,
             List<ClusterChange> changes,
@@ -274,7 +274,8 @@ public final class ChartsView implements View {
         return new Chart.Axis(data, fromMs, toMs, pins(happenings, fromMs, toMs));
     }
 
-    /// The most important of the events that happened at about the same time.
+    /// Returns one pin for each set of events at about the same time: that of the most important
+    /// event.
     private List<Pin> pins(List<ClusterChange> happenings, long fromMs, long toMs) {
         List<Pin> pins = new ArrayList<>();
         long nearMs = (long) (window.millis * PIN_SHARE);

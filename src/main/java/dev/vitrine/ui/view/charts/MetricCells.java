@@ -42,7 +42,7 @@ final class MetricCells {
         };
     }
 
-    /// Draws one metric.
+    /// Draws one metric. `y` is its vertical centre.
     static void cell(TextCanvas canvas, Metric metric, double x, double y, double width) {
         Box box = new Box(x, y - HEIGHT / 2, width, HEIGHT);
         Colour colour =

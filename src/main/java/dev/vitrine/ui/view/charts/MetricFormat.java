@@ -12,7 +12,7 @@ final class MetricFormat {
 
     private MetricFormat() {}
 
-    /// `1 041`, `0.4`, `2.1 k`, `3.4 M`
+    /// Formats a number briefly: `1 041`, `0.4`, `12.1 k`, `3.4 M`.
     static String brief(double value) {
         if (value >= KILO * KILO) {
             return decimal(value / (KILO * KILO)) + " M";

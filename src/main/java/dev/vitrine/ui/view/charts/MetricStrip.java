@@ -19,15 +19,16 @@ import dev.vitrine.ui.view.WhyLink;
 import java.util.List;
 import java.util.function.LongConsumer;
 
-/// The metrics in one row. Those that do not fit are counted at its end; the wheel scrolls to them.
+/// Draws the metrics in one row. A count at its end stands for the metrics that do not fit; the
+/// mouse wheel scrolls to them.
 public final class MetricStrip implements DrawingSource {
-    /// The height of the row.
+    /// In pixels.
     public static final double HEIGHT = 28;
 
     private static final double GAP = 4;
     private static final double MORE = 78;
 
-    /// The value of the count at the end of the row.
+    /// The value of the element at the end of the row, which shows all metrics when it is clicked.
     private record ShowAll() implements DrawnElement.Value {}
 
     private final LongConsumer onWhy;

@@ -34,7 +34,7 @@ import java.util.function.ToIntFunction;
 final class GroupGantt {
     static final double NAME_WIDTH = 132;
 
-    /// The column at the right: how many partitions the member owns now.
+    /// The width of the right column, which shows how many partitions the member owns now.
     private static final double COUNT_WIDTH = 62;
 
     private static final double AXIS = 32;
@@ -53,7 +53,7 @@ final class GroupGantt {
     private final double rowHeight;
     private final List<Integer> shown = new ArrayList<>();
 
-    /// @param area the place for names, lanes and counts; the result may be higher
+    /// @param area the bounds for names, lanes and counts; the drawing may be higher
     GroupGantt(
             DrawingBuilder drawing,
             GroupView group,
@@ -79,7 +79,7 @@ final class GroupGantt {
         this.rowHeight = holds.rowHeight();
     }
 
-    /// Where the time begins in an area.
+    /// The x coordinate at which the time axis begins in an area.
     static double left(Box area) {
         return area.x() + NAME_WIDTH;
     }
@@ -270,7 +270,8 @@ final class GroupGantt {
                 : String.join(" ", ids.stream().map(TopicPartition::toString).toList());
     }
 
-    /// A thin line for the time as a member, so that members without partitions are visible.
+    /// Draws a thin line for the time of membership, so that members without partitions are
+    /// visible.
     private void presence(GroupRows.Row row, double y) {
         for (MemberPast member : row.members()) {
             long until = member.isHere() ? axis.nowMs() : member.leftMs();
@@ -288,7 +289,7 @@ final class GroupGantt {
         }
     }
 
-    /// Marks for joining and leaving.
+    /// Draws a mark wherever a member of the row joined or left.
     private void joinsAndLeaves(GroupRows.Row row, double y) {
         for (MemberPast member : row.members()) {
             mark(member, true, y);

@@ -42,7 +42,8 @@ final class GroupLags {
     private final List<LagSeries> shown;
     private final int hidden;
 
-    /// @param area the place; if not all partitions fit, those with the most lag are shown
+    /// @param area the available bounds; if not all partitions fit, the partitions with the most
+    ///   lag are shown
     GroupLags(
             DrawingBuilder drawing, GroupView group, Box area, ToIntFunction<TopicPartition> hue) {
         this.drawing = drawing;

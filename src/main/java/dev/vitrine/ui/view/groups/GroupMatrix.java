@@ -91,7 +91,8 @@ final class GroupMatrix {
         return box.x() + GroupGantt.NAME_WIDTH + column * pitch;
     }
 
-    /// Every eighth partition by its number, the first of a topic by its name.
+    /// Labels the columns: every eighth partition with its number, and the first partition of a
+    /// topic with its name.
     private void numbers(double y) {
         double free = 0;
         String topic = "";

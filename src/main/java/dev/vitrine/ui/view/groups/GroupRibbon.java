@@ -14,7 +14,9 @@ import java.util.TreeSet;
 final class GroupRibbon {
     private GroupRibbon() {}
 
-    /// @param counts of each kind that is not zero
+    /// A time span in which the member's partition counts do not change.
+    ///
+    /// @param counts the number of partitions by kind of ownership, without zeros
     record Step(long fromMs, long toMs, Map<Ownership, Integer> counts) {
         int total() {
             return counts.values().stream().mapToInt(Integer::intValue).sum();

@@ -19,10 +19,10 @@ import java.util.TreeSet;
 /// @param rows in the order in which the members joined
 /// @param ids all partitions that had an owner or that the group reads, in order
 /// @param rowOf the number of a member's row, by member id
-/// @param holds the ownerships of each row, and last those without an owner; in the order of their
-///   ends, open ones last
-/// @param open the same, only those that last until now
-/// @param lastEnded the newest ownership of each partition that is over
+/// @param holds the ownerships of each row, followed by one list for partitions without an owner;
+///   each list in the order of the end times, open ownerships last
+/// @param open for each list in `holds`, the ownerships that last until now
+/// @param lastEnded for each partition, the newest ownership that has ended
 record GroupRows(
         GroupHistory past,
         List<Row> rows,
@@ -32,13 +32,13 @@ record GroupRows(
         List<List<Hold>> open,
         Map<TopicPartition, Hold> lastEnded) {
 
-    /// @param members one after the other, at least one
+    /// @param members the members that used this row, in order of time; at least one
     record Row(List<MemberPast> members) {
         MemberPast last() {
             return members.getLast();
         }
 
-        /// Whether one of them was in the group during a time span.
+        /// Whether a member of this row was in the group during a time span.
         boolean wasHere(long fromMs, long toMs) {
             return members.stream()
                     .anyMatch(member ->

@@ -61,7 +61,7 @@ final class GroupSummary {
         this.box = box;
     }
 
-    /// @param groups all groups, to select another one
+    /// @param groups all groups, so that the user can select another group
     void draw(List<GroupView> groups) {
         double y = box.y() + PLATE / 2;
         double x = name(box.x(), y) + 16;
@@ -283,7 +283,8 @@ final class GroupSummary {
         return tip.toString();
     }
 
-    /// `generation 4: took 0.3 s, 6 partitions went from their owners, 1.2 partition-seconds …`
+    /// Describes a rebalance for a tooltip: its generation, its duration, the partitions taken from
+    /// their owners, the time without an owner, and the request counts.
     static String text(Rebalance rebalance, GroupHistory past, long nowMs, GroupProtocol protocol) {
         boolean classic = protocol == GroupProtocol.CLASSIC;
         long until = rebalance.isOpen() ? nowMs : rebalance.toMs();
@@ -310,7 +311,7 @@ final class GroupSummary {
                 asked);
     }
 
-    /// `3.2`
+    /// Formats a duration as seconds with one decimal: `3.2`.
     static String seconds(long ms) {
         long tenths = Math.round(ms / TENTH_MS);
         return NumberFormats.grouped(tenths / 10) + Texts.decimalPoint() + tenths % 10;

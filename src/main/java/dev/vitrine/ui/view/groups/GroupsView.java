@@ -29,16 +29,17 @@ import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.function.ToIntFunction;
 
-/// A consumer group: its state machine, which member owned which partition over time, and its lag.
+/// Shows a consumer group: its state machine, which member owned which partition over time, and its
+/// lag.
 ///
-/// It shows the selected group, or the group of the selected member; otherwise the one selected
-/// before, otherwise the one that rebalanced last. It follows the present until the user scrolls
-/// back.
+/// The view shows the selected group, or the group of the selected member; otherwise the group
+/// selected before, otherwise the group that rebalanced last. It follows the present until the user
+/// scrolls back.
 public final class GroupsView implements View {
     private static final double MARGIN = 16;
     private static final double GAP = 24;
 
-    /// From this width on the lags are beside the chart, not below.
+    /// The minimum width in pixels at which the lags stand beside the chart, not below it.
     private static final double WIDE = 860;
 
     private static final double LAGS_WIDTH_MIN = 250;
@@ -55,7 +56,7 @@ public final class GroupsView implements View {
 
     private GroupRows rows = GroupRows.of(GroupHistory.NONE);
 
-    /// @param runStartMs when the run began that is shown
+    /// @param runStartMs supplies the start time of the shown run
     public GroupsView(LongSupplier runStartMs) {
         this.runStartMs = runStartMs;
     }
@@ -135,7 +136,7 @@ public final class GroupsView implements View {
                         .orElse(null);
     }
 
-    /// When its last rebalance started.
+    /// The start time of the group's last rebalance; `NEVER` if it had none.
     private static long rebalancedMs(GroupView group) {
         List<Rebalance> all = group.past().rebalances();
         return all.isEmpty() ? GroupHistory.NEVER : all.getLast().fromMs();
@@ -184,7 +185,9 @@ public final class GroupsView implements View {
             this.hue = hues(input.snapshot());
         }
 
-        /// @return the height
+        /// Draws the chart of partition owners.
+        ///
+        /// @return its height
         private double drawOwners(Box area) {
             TimeAxis axis =
                     time.axis(

@@ -92,7 +92,9 @@ final class OwnershipBars {
         return most;
     }
 
-    /// @param ribbon the colour of a ribbon
+    /// Draws the partitions of one row.
+    ///
+    /// @param ribbon the colour of a ribbon; not used for lanes
     void draw(int row, double y, Paint ribbon) {
         if (ribbons) {
             ribbon(row, y, ribbon);
@@ -178,7 +180,7 @@ final class OwnershipBars {
                         new Subject.OfPartition(hold.id().topic(), hold.id().partition())));
     }
 
-    /// The previous owner, if it is known.
+    /// The tooltip suffix that names the previous owner; empty if that is unknown.
     private String before(Hold now) {
         Hold hold = rows.lastEnded().get(now.id());
         if (hold == null) {

@@ -19,8 +19,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.ToIntFunction;
 
-/// Lists the delivered records of a share group, in place of the chart of owners: first those that
-/// are not done, then the newest others.
+/// Lists the delivered records of a share group, in place of the chart of owners. Records that are
+/// not done come first, then the newest finished records.
 record ShareTable(
         DrawingBuilder drawing,
         GroupView group,
@@ -37,7 +37,7 @@ record ShareTable(
 
     private record Row(TopicPartition id, ShareSpan span) {}
 
-    /// @return its height
+    /// @return the height of the table
     double draw() {
         List<Row> rows = new ArrayList<>();
         for (SharedPartition partition : group.shares().partitions()) {

@@ -10,7 +10,7 @@ sealed interface CountedRecords extends DrawnElement.Value {
 
     boolean includes(RecordFate fate);
 
-    /// Whether they were acknowledged and then lost.
+    /// Whether these records were acknowledged and then lost.
     boolean areLost();
 
     record WithStatus(String producer, RecordStatus status) implements CountedRecords {

@@ -75,7 +75,9 @@ final class LedgerDrawing {
                 + say("pending %s", NumberFormats.grouped(totals.pending()));
     }
 
-    /// @return where it ends
+    /// Draws the totals, the bar and the newest records of a producer.
+    ///
+    /// @return the y coordinate of the bottom edge
     double producer(ProducerReport report, double top) {
         double right = input.width() - MARGIN;
         double y = top;
@@ -97,7 +99,8 @@ final class LedgerDrawing {
         return cells(report, y, right);
     }
 
-    /// The name, which selects the client, and the setting that decides what can be lost.
+    /// Draws the client's name, which selects the client, and its `acks` setting. Returns the x
+    /// coordinate of the right end.
     private double client(String name, double centreY) {
         ClientView client = input.snapshot().client(name);
         boolean selected = new Subject.OfClient(name).equals(input.selection());
@@ -138,7 +141,8 @@ final class LedgerDrawing {
         return segments;
     }
 
-    /// Draws each part's share. Small parts are still wide enough to be seen.
+    /// Draws each segment as wide as its share. Small segments get a minimum width, so that they
+    /// stay visible.
     private void bar(List<Segment> segments, Box box) {
         long total = segments.stream().mapToLong(Segment::count).sum();
         if (total == 0) {
@@ -213,7 +217,9 @@ final class LedgerDrawing {
             this.right = right;
         }
 
-        /// @return where the next chip starts, on the line at [#y]
+        /// Reserves space for a chip, on a new line if necessary.
+        ///
+        /// @return the x coordinate of the chip, on the line at [#y]
         double place(double width) {
             if (x > MARGIN && x + width > right) {
                 x = MARGIN;
@@ -243,7 +249,7 @@ final class LedgerDrawing {
             boolean strong,
             boolean lost) {}
 
-    /// A chip that highlights its records when it is clicked.
+    /// Draws a chip that highlights its records when it is clicked.
     private void button(Flow flow, Chip chip, CountedRecords records) {
         boolean isMarked = records.equals(marked);
         Box box = chip(flow, chip, isMarked);
@@ -335,7 +341,9 @@ final class LedgerDrawing {
         return fate.id() + ": " + RecordFateText.inShort(fate) + where;
     }
 
-    /// @return where it ends
+    /// Draws the totals and the bar of a consumer.
+    ///
+    /// @return the y coordinate of the bottom edge
     double consumer(ConsumerReport report, double top) {
         double right = input.width() - MARGIN;
         double x = client(report.consumer(), top + LINE / 2) + 16;
@@ -411,7 +419,7 @@ final class LedgerDrawing {
         return flow.y + LINE;
     }
 
-    /// Records that it read after a record that was sent later.
+    /// The counts of records that the consumer read after a record that was sent later.
     private static List<Read> outOfOrder(Consumed totals) {
         return List.of(
                 new Read(

@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 
 /// Access to the ledger of the built-in clients. For the JavaFX thread.
 public interface LedgerPort {
-    /// All totals. The same object as long as nothing changed.
+    /// All totals. Returns the same instance while nothing has changed.
     Ledger.Report report();
 
     /// The records that meet a condition, oldest first. Slow: use it for a click, not for every

@@ -122,12 +122,13 @@ public final class LedgerView implements View {
         return true;
     }
 
-    /// The count whose records are highlighted. A record that is shown whole is highlighted, too.
+    /// The count whose records are highlighted; null if there is no highlight or it has another
+    /// source, such as a record that is shown whole.
     private @Nullable CountedRecords markedNow() {
         return !highlight.isEmpty() && highlight.equals(own) ? marked : null;
     }
 
-    /// Only records with a known offset can be highlighted.
+    /// Builds the highlight for these records. Only records with a known offset can be highlighted.
     private static RecordHighlight marks(String what, boolean lost, List<RecordFate> fates) {
         List<RecordFate> placed =
                 fates.stream()
@@ -154,7 +155,7 @@ public final class LedgerView implements View {
 
     // ---- drawing -------------------------------------------------------------------------------
 
-    /// Everything that a drawing depends on. It is reused while this does not change.
+    /// The inputs of the cached drawing. The drawing is reused while they do not change.
     private record Seen(
             Report report,
             List<ClientView> clients,

@@ -45,7 +45,8 @@ record CellElements(DrawingBuilder drawing, LogRow row, RecordFateText fates) {
         ReplicaView log = row.log();
         String what =
                 switch (cell.state()) {
-                    // In a log with transactions the word would say how one has ended.
+                    // In a log with transactions, "committed" would suggest the outcome of a
+                    // transaction.
                     case COMMITTED ->
                             say(
                                     log.transactions().isEmpty()

@@ -28,7 +28,7 @@ public final class CompactLogsView implements DrawingSource {
     private static final double LEGEND = 18;
     private static final int COLUMNS_MAX = 13;
 
-    /// The background.
+    /// The background colour.
     public static final Colour GROUND_COLOUR = Colour.PANEL;
 
     private static final Paint GROUND = Paint.of(GROUND_COLOUR);
@@ -36,7 +36,7 @@ public final class CompactLogsView implements DrawingSource {
     private final LogReadCache cache;
     private final RecordFateText fates = new RecordFateText(LogPort.NONE, ZoneOffset.UTC);
 
-    /// Without the records: it cannot show their transactions.
+    /// Creates a view that reads no records, and so cannot show their transactions.
     public CompactLogsView() {
         this(LogPort.NONE, () -> {});
     }

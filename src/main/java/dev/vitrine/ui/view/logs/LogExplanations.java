@@ -19,7 +19,7 @@ final class LogExplanations {
     /// The maximum number of sentences.
     static final int MAX = 2;
 
-    /// Whether it is bad news.
+    /// One sentence, and whether it is bad news.
     record Remark(String text, boolean bad) {}
 
     private LogExplanations() {}
@@ -98,7 +98,8 @@ final class LogExplanations {
         remarks.add(new Remark(words.toString(), true));
     }
 
-    /// Only known if all producers of the topic use the same setting.
+    /// The `acks` setting of the topic's producers; empty if they differ or an external client
+    /// produces.
     private static String acks(Snapshot snapshot, String topic) {
         List<String> asked =
                 snapshot.clients().stream()

@@ -44,7 +44,7 @@ record LogLegend(
     /// @param sample null for the bracket of a batch
     private record Entry(@Nullable Cell sample, String text) {}
 
-    /// One line, aligned to the right.
+    /// Draws the legend in one line, aligned to the right.
     void draw(double left, double right, double y) {
         List<Entry> fitting = new ArrayList<>();
         double width = 0;
@@ -62,9 +62,10 @@ record LogLegend(
         }
     }
 
-    /// As many lines as necessary, for the inspector. Its rows have no brackets.
+    /// Draws the legend in as many lines as necessary, for the inspector. The bracket of a batch is
+    /// left out, because the inspector's rows have none.
     ///
-    /// @return the lower end
+    /// @return the y coordinate of the bottom edge
     double wrap(double left, double right, double top, double lineHeight) {
         double x = left;
         double y = top;

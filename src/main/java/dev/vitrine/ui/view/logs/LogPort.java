@@ -12,14 +12,14 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/// Access to what a snapshot does not contain: the records in the logs, and the fate of those that
-/// the built-in clients sent. For the JavaFX thread.
+/// Access to data that a snapshot does not contain: the records in the logs, and the fate of the
+/// records that the built-in clients sent. For the JavaFX thread.
 public interface LogPort {
     /// Whether the past is shown. Then the recording answers, also for nodes that are down.
     boolean isPast();
 
-    /// The run that is shown. Records that were read from another run are invalid. It stays the
-    /// same object as long as that run exists.
+    /// Identifies the shown run: the same object as long as that run exists. Records that were read
+    /// from another run are invalid.
     default Object run() {
         return this;
     }
@@ -29,21 +29,22 @@ public interface LogPort {
     /// @return completes on the JavaFX thread; fails when the node does not answer
     CompletableFuture<LogRange> read(TopicPartition id, int node, long fromOffset, int recordsMax);
 
-    /// Returns at once; null when nothing is known.
+    /// Does not block; null if the record is unknown.
     @Nullable RecordFate fate(RecordId id);
 
-    /// How far a group of this process has read a partition. Returns at once; null when nothing is
-    /// known.
+    /// How far a group of this process has read a partition. Does not block; null if the position
+    /// is unknown.
     default @Nullable GroupPosition position(String group, TopicPartition partition) {
         return null;
     }
 
-    /// What a consumer of this process read after its first `count` records, as far as it is known.
+    /// The records that a consumer of this process read after its first `count` records, as far as
+    /// they are known.
     default List<ReadRun> readsSince(String consumer, long count) {
         return List.of();
     }
 
-    /// An empty port.
+    /// A port without a cluster: every read fails.
     LogPort NONE =
             new LogPort() {
                 @Override

@@ -21,13 +21,14 @@ import java.util.function.LongSupplier;
 /// Caches the records of the partition that is shown.
 ///
 /// A node is asked only for visible records, only if they are unknown or the log changed, with one
-/// read at a time and at most four per second. A node that is down is not asked; what was read
-/// before stays. For the past the recording is asked, without these limits.
+/// read at a time and at most four per second. A node that is down is not asked; its cached records
+/// stay. For the past the recording is asked, without these limits.
 final class LogReadCache implements LogRecords {
     /// Records per read: enough for the widest view with the smallest cells.
     static final int RECORDS_MAX = 600;
 
-    /// Records kept per log, and as many truncated ones.
+    /// The maximum number of cached records per log. The same limit applies to its truncated
+    /// records.
     static final int ROWS_MAX = 2_000;
 
     /// The pause between two reads from a node.
@@ -47,7 +48,7 @@ final class LogReadCache implements LogRecords {
 
     private boolean past;
 
-    /// Grows with every read.
+    /// Increases with every finished read, and when the cache is cleared.
     private long version;
 
     /// @param nanos a monotonic clock, such as [System#nanoTime]
@@ -176,7 +177,8 @@ final class LogReadCache implements LogRecords {
         private boolean asking;
         private long restUntil = Long.MIN_VALUE;
 
-        /// Whether the log was truncated or compacted since the last read.
+        /// Whether the cached records are stale: the log was never read, or was truncated or
+        /// compacted since the last read.
         boolean isOfAnother(ReplicaView log) {
             ReplicaView then = asOf;
             return then == null

@@ -33,9 +33,9 @@ import java.util.List;
 /// Draws the logs of a partition one below the other, with offsets above and the names of special
 /// offsets below.
 ///
-/// @param left where the names of the brokers start
-/// @param cellHeight of the rows
-/// @param density how much detail there is room for
+/// @param left the x coordinate of the broker names
+/// @param cellHeight in pixels
+/// @param density the level of detail
 /// @param chosen the offset whose column is highlighted
 record LogsDrawing(
         DrawingBuilder drawing,
@@ -53,7 +53,7 @@ record LogsDrawing(
     enum Density {
         /// Epochs have names above the cells, and brokers have their roles below their names.
         ROOMY,
-        /// On a low tab: one line for each broker.
+        /// For a tab of little height: one line for each broker.
         LOW,
         /// In the inspector: numbers for brokers, the last digits of offsets, no elements for
         /// cells.
@@ -78,10 +78,10 @@ record LogsDrawing(
     private static final double LOW_ROW_GAP = 5;
     private static final double BRIEF_ROW_GAP = 11;
 
-    /// From this pitch on each cell has its own element.
+    /// The minimum column width, in pixels, at which each cell has its own drawn element.
     private static final double ELEMENT_PITCH = 10;
 
-    /// From the cells to the bracket of their batch.
+    /// The distance from the cells to the bracket of their batch.
     private static final double BRACKET = 5;
 
     private static final double BRACKET_INSET = 2;
@@ -117,7 +117,7 @@ record LogsDrawing(
         return density == Density.BRIEF;
     }
 
-    /// @return the lower end
+    /// @return the y coordinate of the bottom edge
     double draw(double top) {
         double y = top + OFFSETS;
         double bottom = top + height(comparison, window, cellHeight, density);
@@ -154,7 +154,7 @@ record LogsDrawing(
         }
     }
 
-    /// Writes offsets, with a step that gives each number enough room.
+    /// Draws the offset labels, with a step at which they do not overlap.
     private void offsets(double top) {
         int step = step();
         Paint on = ground;
@@ -255,7 +255,9 @@ record LogsDrawing(
                         subject));
     }
 
-    /// @return the word behind the name; empty for none
+    /// Draws the broker's name, its badge and its role.
+    ///
+    /// @return the text of the badge; empty for none
     private String names(Row row, Box box, Colour colour) {
         boolean roomy = density == Density.ROOMY;
         double centre = roomy ? box.centreY() - 8 : box.centreY();
@@ -273,7 +275,7 @@ record LogsDrawing(
         String standing = row.standing(comparison.partition().leaderEpoch());
         double room = box.right() - x;
         if (drawing.width(standing, TextStyle.SMALL) > room) {
-            // Shorten the text. The sign already shows the leader, so the last part matters more.
+            // Shorten the text. The badge already shows the leader, so the last part matters more.
             int comma = standing.lastIndexOf(',');
             standing =
                     row.up()
@@ -290,9 +292,10 @@ record LogsDrawing(
         return sign;
     }
 
-    /// A filled word for the leader; one in a dashed frame for the preferred leader.
+    /// Draws a filled badge for the leader, or a badge with a dashed frame for the preferred
+    /// leader.
     ///
-    /// @return the word; empty for none
+    /// @return the text of the badge; empty for none
     private String sign(Row row, double x, double centreY) {
         if (row.role() == ReplicaRole.LEADER) {
             Paint accent = Paint.of(Colour.ACCENT);
@@ -351,7 +354,8 @@ record LogsDrawing(
         return window.pitch() >= ELEMENT_PITCH;
     }
 
-    /// The brackets lie in the gap below the cells, unless truncated records do.
+    /// Draws a bracket for each batch in the gap below the cells, unless truncated records are
+    /// visible, which use that gap.
     private void batches(LogRow row, LogTrack track) {
         List<Cell> cells = row.cells(window);
         if (cells.stream().anyMatch(cell -> cell.ghost() != null)) {

@@ -20,7 +20,7 @@ import dev.vitrine.ui.view.logs.ReplicaComparison.Row;
 
 import org.jspecify.annotations.Nullable;
 
-/// Lays out and draws all that the view *Logs* shows: a title, the logs, remarks and the table.
+/// Lays out and draws the view *Logs*: a title, the logs, remarks and the table.
 ///
 /// @param chosen the offset that is marked
 /// @param follows whether the view follows the log end
@@ -38,10 +38,10 @@ record LogsPage(
     private static final double CELL_MIN = 18;
     private static final double CELL_MAX = 34;
 
-    /// The room below the rows.
+    /// The height reserved below the rows.
     private static final double FOOT = 60;
 
-    /// On a lower tab rows have one line.
+    /// Below this height of the tab, each row has only one line of text.
     private static final double LOW_BELOW = 220;
 
     /// From this width on the table is at the right, otherwise below.
@@ -122,7 +122,8 @@ record LogsPage(
         return builder.drawing(input.width(), height);
     }
 
-    /// The selected replica, else the leader, else the first one.
+    /// The replica that the table lists: the selected replica, else the leader, else the first
+    /// replica.
     static @Nullable Row listed(ReplicaComparison comparison, @Nullable Subject selection) {
         if (selection instanceof Subject.OfReplica of) {
             Row row = comparison.row(of.node());

@@ -13,7 +13,7 @@ import java.util.function.LongSupplier;
 
 /// The buttons beside the tab of the logs, which scroll and zoom.
 ///
-/// @param highWatermark of the partition that is shown
+/// @param highWatermark supplies the high watermark of the shown partition
 /// @param onMove runs after each press
 record LogsTools(OffsetView view, LongSupplier highWatermark, Runnable onMove) {
     private static final double ZOOM_BUTTON = 1.44;

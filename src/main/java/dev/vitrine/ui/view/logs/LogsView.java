@@ -41,10 +41,11 @@ import java.util.function.LongSupplier;
 ///
 /// It shows the partition that was selected last.
 public final class LogsView implements View {
-    /// One of this many columns may show records that are not read yet.
+    /// While the view follows the log end, one column in this many may show records that are not
+    /// read yet.
     private static final int UNREAD_PART = 4;
 
-    /// How many records are shown before one that was chosen elsewhere.
+    /// How many records are shown before a record that was chosen in another view.
     private static final int RECORDS_BEFORE = 3;
 
     private final LogReadCache cache;
@@ -56,7 +57,7 @@ public final class LogsView implements View {
     private @Nullable RecordActions actions;
     private @Nullable Long chosen;
 
-    /// The record at the chosen offset that is shown whole.
+    /// The record at the chosen offset that is open in full; null for none.
     private @Nullable RecordPlace opened;
 
     private RecordHighlight highlight = RecordHighlight.NONE;
@@ -65,10 +66,11 @@ public final class LogsView implements View {
     private @Nullable Seen seen;
     private Drawing drawing = Drawing.EMPTY;
 
-    /// Grows when the user scrolls, zooms or selects.
+    /// A counter that increases when the user scrolls, zooms or selects. A change invalidates the
+    /// cached drawing.
     private long looks;
 
-    /// @param zone of the times shown
+    /// @param zone the time zone of the timestamps
     public LogsView(LogPort port, ZoneId zone) {
         this(port, zone, System::nanoTime);
     }
@@ -179,7 +181,7 @@ public final class LogsView implements View {
         Objects.requireNonNull(actions).hide();
     }
 
-    /// Scrolls to a record that is shown whole, and marks it.
+    /// Scrolls to a record that is open in full, and marks it.
     public void choose(RecordPlace place) {
         if (!place.equals(opened)) {
             shown = place.id();
@@ -190,7 +192,7 @@ public final class LogsView implements View {
         }
     }
 
-    /// The record was closed.
+    /// Removes the mark, after the open record was closed.
     public void chooseNothing() {
         chosen = null;
         opened = null;
@@ -199,7 +201,7 @@ public final class LogsView implements View {
 
     // ---- drawing -------------------------------------------------------------------------------
 
-    /// Everything that a drawing depends on. It is reused while this does not change.
+    /// The inputs of the cached drawing. The drawing is reused while they do not change.
     private record Seen(
             PartitionView partition,
             List<NodeView> nodes,
@@ -284,7 +286,8 @@ public final class LogsView implements View {
                 : new TableLinks(partition.id(), !topic.internal());
     }
 
-    /// Scrolls to new highlighted records.
+    /// Scrolls to the highlighted records if the highlight is new. Returns whether it is new and
+    /// has records in this partition.
     @SuppressWarnings("ReferenceEquality") // An unchanged part is the same object.
     private boolean reveals(RecordHighlight next, ReplicaComparison comparison) {
         List<Range> ranges = next.of(comparison.partition().id());

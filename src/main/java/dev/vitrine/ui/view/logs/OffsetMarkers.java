@@ -24,14 +24,14 @@ import java.util.List;
 import java.util.TreeMap;
 
 /// Draws lines for special offsets and flags for committed offsets, with names below the logs.
-/// Names that would touch move further down; those that do not fit are counted.
+/// Names that would touch move further down; a count stands for the names that do not fit.
 final class OffsetMarkers {
     private static final int LINES_MAX = 4;
 
-    /// How far the sign of an outer offset reaches beyond the columns.
+    /// How far the symbol of the first or last offset reaches beyond the columns.
     private static final double OVERHANG = 6;
 
-    /// The marks of the leader's log beside the high watermark.
+    /// The marks of the leader's log that are drawn in addition to the high watermark.
     private static final List<LogMark> MARKS =
             List.of(LogMark.LAST_STABLE_OFFSET, LogMark.LOG_END, LogMark.LOG_START);
 
@@ -43,7 +43,8 @@ final class OffsetMarkers {
     private final Paint ground;
     private final boolean brief;
 
-    /// @param brief whether the names are short and only the high watermark has a line
+    /// @param brief whether the names are short, and only the high watermark and the last stable
+    ///   offset have a line
     OffsetMarkers(
             DrawingBuilder drawing,
             ReplicaComparison comparison,
@@ -70,7 +71,7 @@ final class OffsetMarkers {
         }
     }
 
-    /// Writes the names.
+    /// Draws the names of the marks and flags below the logs.
     ///
     /// @return the height of the names
     double names(double top) {
@@ -103,7 +104,7 @@ final class OffsetMarkers {
         return bottom - top;
     }
 
-    /// @return whether there was room for it
+    /// @return whether the name fitted
     private boolean write(Item item, MarkNames names) {
         boolean isShown = window.showsEdge(item.offset);
         String here = item.line == null ? MarkNames.COMMITTED : MarkNames.HERE;
@@ -118,7 +119,7 @@ final class OffsetMarkers {
         return box != null;
     }
 
-    /// Marks at the same offset share a name, and the line of the first.
+    /// Marks at the same offset share one label, and use the line of the first mark.
     private List<Item> items() {
         TreeMap<Long, List<LogMark>> marks = new TreeMap<>();
         long high = comparison.highWatermark();

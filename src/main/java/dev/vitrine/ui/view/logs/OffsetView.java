@@ -4,8 +4,8 @@ import dev.vitrine.picture.logs.OffsetWindow;
 import dev.vitrine.picture.shapes.DrawingSource.Gesture;
 import dev.vitrine.picture.shapes.WheelSteps;
 
-/// The scroll position and the zoom. It follows the log end until the user scrolls back, and again
-/// when the user scrolls to the end.
+/// The scroll position and the zoom of the logs. The view follows the log end until the user
+/// scrolls back, and again when the user scrolls to the end.
 final class OffsetView {
     static final double PITCH_MIN = 3;
     static final double PITCH_MAX = 96;
@@ -14,7 +14,8 @@ final class OffsetView {
 
     private double pitch = PITCH;
 
-    /// The offset of the first column while it does not follow; a fraction while the user drags.
+    /// The offset of the first column while the view does not follow the log end; fractional while
+    /// the user drags.
     private double first;
 
     private boolean follows = true;
@@ -25,7 +26,7 @@ final class OffsetView {
     private long start;
     private long end;
 
-    /// The window for the next drawing.
+    /// Computes the window of offsets for the next drawing.
     ///
     /// @param end one past the last offset that has something to show
     OffsetWindow scope(double x, double width, long start, long end) {
@@ -42,7 +43,8 @@ final class OffsetView {
         return shown;
     }
 
-    /// One column is left free for the next record.
+    /// The highest offset that the first column can have. One column is left free for the next
+    /// record.
     private long lastFirst(int columns) {
         return Math.max(start, end + 1 - columns);
     }
@@ -91,7 +93,6 @@ final class OffsetView {
         }
     }
 
-    /// Follows the log end.
     void followEnd() {
         follows = true;
     }

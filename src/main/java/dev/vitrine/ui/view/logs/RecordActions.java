@@ -2,12 +2,12 @@ package dev.vitrine.ui.view.logs;
 
 import dev.vitrine.run.RecordPlace;
 
-/// What the user can do with records. For the JavaFX thread.
+/// The user's actions on records. For the JavaFX thread.
 public interface RecordActions {
     /// Lets the key of a record choose its partition.
     int ANY_PARTITION = -1;
 
-    /// Shows a record whole.
+    /// Opens a record in full.
     void show(RecordPlace place);
 
     /// Closes the record that is shown.

@@ -31,7 +31,7 @@ public final class RecordFateText {
     private final LogPort port;
     private final DateTimeFormatter time;
 
-    /// @param zone of the times shown
+    /// @param zone the time zone of the timestamps
     public RecordFateText(LogPort port, ZoneId zone) {
         this.port = port;
         this.time = DateTimeFormatter.ofPattern("HH:mm:ss.SSS", Locale.ROOT).withZone(zone);
@@ -41,13 +41,15 @@ public final class RecordFateText {
         return row.id() == null ? null : port.fate(row.id());
     }
 
-    /// `acknowledged, consumed ×2`; empty for a record that no producer here sent.
+    /// The fate in short form: `acknowledged, consumed ×2`. Empty for a record that no built-in
+    /// producer sent.
     String inShort(RecordRow row) {
         RecordFate fate = fate(row);
         return fate == null ? "" : inShort(fate);
     }
 
-    /// Only the last step: `consumed ×2` after it was consumed.
+    /// Only the last step of the fate: `consumed ×2` for a consumed record. Empty if the fate is
+    /// unknown.
     String inBrief(RecordRow row) {
         RecordFate fate = fate(row);
         if (fate == null || fate.consumed() == 0) {
@@ -128,13 +130,13 @@ public final class RecordFateText {
         };
     }
 
-    /// The fate of a record that was read at any moment.
+    /// The fate of a record at the shown moment. The record may have been read at another moment.
     ///
     /// @param text as in the table
     /// @param part [TransactionPart#NONE] while the record is not in the log
     public record Fate(String text, TransactionPart part, Severity severity) {}
 
-    /// @param isRemoved whether compaction has removed it
+    /// @param isRemoved whether compaction has removed the record
     public Fate at(Snapshot snapshot, RecordPlace place, RecordRow record, boolean isRemoved) {
         PartitionView partition = snapshot.partition(place.id().topic(), place.id().partition());
         ReplicaComparison comparison =
@@ -188,7 +190,7 @@ public final class RecordFateText {
         return row.timestampMs() < 0 ? "–" : time.format(Instant.ofEpochMilli(row.timestampMs()));
     }
 
-    /// Everything about a record, on a few lines.
+    /// A tooltip of several lines: the record's key, value, time, producer, headers and fate.
     String text(RecordRow row) {
         StringBuilder words = new StringBuilder();
         words.append(

@@ -2,5 +2,5 @@ package dev.vitrine.ui.view.logs;
 
 import dev.vitrine.picture.shapes.DrawnElement;
 
-/// The value of a number above the logs: a click chooses the offset.
+/// The value of an offset label above the logs. A click on the label chooses the offset.
 record RecordOffset(long offset) implements DrawnElement.Value {}

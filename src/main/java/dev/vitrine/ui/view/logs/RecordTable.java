@@ -49,7 +49,7 @@ record RecordTable(
     private static final double CELL_SPACING = 4;
     private static final int ROWS_MIN = 5;
 
-    /// @return its lower end
+    /// @return the y coordinate of the bottom edge
     double draw(Row row, Reading reading, Box box) {
         double y = box.y();
         String whose = say(row.up() ? "log of broker %s" : "log of broker %s (down)", row.node());
@@ -90,7 +90,7 @@ record RecordTable(
                 width - CELL_SPACING, letter -> drawing.width(letter, TextStyle.MONO));
     }
 
-    /// Why there is nothing to list.
+    /// The message that says why the table is empty.
     private String why(Row row, Reading reading) {
         ReplicaView log = row.log();
         if (log == null || log.logStartOffset() == log.logEndOffset()) {

@@ -22,7 +22,8 @@ import java.util.List;
 /// Compares the logs of a partition's replicas with the leader's log.
 ///
 /// @param rows one for each replica, the preferred leader first
-/// @param highWatermark the leader's; the highest known one while there is no leader
+/// @param highWatermark the leader's high watermark; the highest known value while there is no
+///   leader
 /// @param flags committed offsets of groups, by name
 record ReplicaComparison(
         PartitionView partition, List<Row> rows, long highWatermark, List<Flag> flags) {
@@ -92,10 +93,10 @@ record ReplicaComparison(
         return new ReplicaComparison(partition, rows, partition.highWatermark(), flags);
     }
 
-    /// What there is to draw of a row. Its records are committed up to the leader's high watermark,
-    /// which has one line across all rows.
+    /// Converts a row for drawing. The records of a running replica count as committed up to the
+    /// leader's high watermark, which has one line across all rows.
     ///
-    /// @return null while its log is unknown
+    /// @return null while the replica's log is unknown
     @Nullable LogRow logRow(Row row, @Nullable LogRecords records) {
         ReplicaView log = row.log();
         return log == null

@@ -20,19 +20,20 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
 
-/// Reads the records for the stage, as rarely as [LogReadCache] does.
+/// Reads the records for the stage, with the rate limits of [LogReadCache].
 ///
 /// Records with the same offset and leader epoch are the same on all replicas. So only the leader's
-/// log is read, as long as it has what a replica has.
+/// log is read, as long as it contains the records of the other replicas.
 public final class StageRecords implements RecordContents {
-    /// The partitions whose records are kept: more than a description has rows with records.
+    /// The maximum number of cached partitions. It exceeds the number of rows with records in a
+    /// description of the stage.
     private static final int PARTITIONS_MAX = 256;
 
     private final LogPort port;
     private final LongSupplier nanos;
     private final Map<TopicPartition, LogReadCache> caches = new LinkedHashMap<>();
 
-    /// What the newest drawing needs, by replica.
+    /// The offset ranges that the newest drawing needs, by replica.
     private final Map<Replica, Request> requests = new LinkedHashMap<>();
 
     private long version;
@@ -88,7 +89,7 @@ public final class StageRecords implements RecordContents {
                 ask(request);
             }
         }
-        // A follower is asked only for what its leader does not have.
+        // A follower is asked only for records that its leader does not have.
         for (Request request : List.copyOf(requests.values())) {
             if (!request.leads && !asked.contains(request.log.id())) {
                 ask(request);
@@ -107,7 +108,7 @@ public final class StageRecords implements RecordContents {
         return cache(request.log.id()).of(request.log.node());
     }
 
-    /// Whether all these records were read, from this log or another one.
+    /// Whether all requested records were read, from this log or that of another replica.
     private boolean isKnown(Request request) {
         ReplicaView log = request.log;
         LogReadCache.Reading own = reading(request);

@@ -20,7 +20,7 @@ record TableLinks(TopicPartition id, boolean maySend) {
 
     record Send(TopicPartition id) implements DrawnElement.Value {}
 
-    /// @return the width that they take
+    /// @return the width of the links
     double draw(DrawingBuilder drawing, Box line, Paint ground) {
         Box free = line;
         if (maySend) {
@@ -37,7 +37,9 @@ record TableLinks(TopicPartition id, boolean maySend) {
         return line.width() - free.width();
     }
 
-    /// @return the room at its left
+    /// Draws a link at the right end of the free area.
+    ///
+    /// @return the area that stays free at its left
     private static Box link(
             DrawingBuilder drawing,
             Box free,

@@ -1,3 +1,4 @@
-/// The Logs view: the records of one partition's replicas, side by side. [LogsView] knows what the
-/// user looks at, `LogsPage` draws it, and `LogReadCache` reads the records.
+/// The Logs view: the records of one partition's replicas, side by side. [LogsView] keeps the
+/// selection and the scroll position, `LogsPage` draws the view, and `LogReadCache` reads the
+/// records.
 package dev.vitrine.ui.view.logs;

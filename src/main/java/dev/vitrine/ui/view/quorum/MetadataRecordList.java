@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/// Lists the committed metadata records in words, newest first.
+/// Lists the committed metadata records as readable text, newest first.
 final class MetadataRecordList {
     /// The number of records that are drawn; the rest are counted.
     static final int SHOWN_MAX = 40;
@@ -24,7 +24,7 @@ final class MetadataRecordList {
 
     private MetadataRecordList() {}
 
-    /// @return the lower end
+    /// @return the y coordinate of the bottom edge
     static double draw(
             TextCanvas canvas,
             List<QuorumStatus.Record> records,

@@ -34,7 +34,7 @@ final class QuorumMembers {
 
     private QuorumMembers() {}
 
-    /// @return the lower end
+    /// @return the y coordinate of the bottom edge
     static double draw(TextCanvas canvas, QuorumStatus quorum, double x, double top, double width) {
         long end = quorum.members().stream().mapToLong(Member::logEndOffset).max().orElse(0);
         double y = top + 6;
@@ -96,7 +96,9 @@ final class QuorumMembers {
                 subject);
     }
 
-    /// @return the word on the badge
+    /// Draws the badge of the member's role.
+    ///
+    /// @return the text of the badge
     private static String role(TextCanvas canvas, Member member, double x, double y) {
         String word = member.up() ? member.role().name() : say("DOWN");
         switch (member.up() ? member.role() : QuorumRole.UNATTACHED) {
@@ -119,8 +121,8 @@ final class QuorumMembers {
         return word;
     }
 
-    /// Draws the last offsets of its log: solid if the node knows that they are committed, else
-    /// open.
+    /// Draws the last offsets of the member's log: solid if the node knows that they are committed,
+    /// else as outlines.
     private static void log(TextCanvas canvas, Member member, double x, double y, long end) {
         if (member.logEndOffset() < 0) {
             return;

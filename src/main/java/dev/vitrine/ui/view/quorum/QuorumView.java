@@ -17,8 +17,8 @@ import dev.vitrine.picture.shapes.TextStyle;
 import dev.vitrine.ui.view.TextCanvas;
 import dev.vitrine.ui.view.View;
 
-/// The quorum of the controllers: their roles and logs, the votes, and the metadata records in
-/// words.
+/// Shows the quorum of the controllers: their roles and logs, the votes, and the metadata records
+/// as readable text.
 ///
 /// ```text
 /// controller broker 1 · epoch 4

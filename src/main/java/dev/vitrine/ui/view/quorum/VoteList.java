@@ -23,7 +23,7 @@ final class VoteList {
 
     private VoteList() {}
 
-    /// @return the lower end
+    /// @return the y coordinate of the bottom edge
     static double draw(
             TextCanvas canvas, List<Ballot> ballots, double x, double top, double width) {
         double y = top + 6;
@@ -79,7 +79,7 @@ final class VoteList {
 
     /// Writes how many older entries are not drawn.
     ///
-    /// @return the lower end
+    /// @return the y coordinate of the bottom edge
     static double more(TextCanvas canvas, int more, double x, double y, double width) {
         if (more > 0) {
             canvas.text(x, y, width, say("+ %s older", more), TextStyle.SMALL, Colour.MUTED);

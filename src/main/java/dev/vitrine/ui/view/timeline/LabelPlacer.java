@@ -17,7 +17,7 @@ final class LabelPlacer {
     /// The background of a label reaches this far to each side.
     private static final double HALO = 2;
 
-    /// Shorter labels are left out.
+    /// A label that would be shortened to less than this width is left out.
     private static final double WIDTH_MIN = 44;
 
     private final DrawingBuilder drawing;
@@ -28,7 +28,7 @@ final class LabelPlacer {
 
     private record Written(double x, double centreY, String text, TextStyle style, Colour colour) {}
 
-    /// @param ground the background
+    /// @param ground the background paint
     LabelPlacer(DrawingBuilder drawing, Box within, Paint ground) {
         this.drawing = drawing;
         this.ground = ground;

@@ -23,8 +23,8 @@ final class MermaidSequence {
 
     private static final int TEXT_CHARS_MAX = 120;
 
-    /// @param from the key of a lifeline; empty for all
-    /// @param arrow Mermaid's; empty for a note
+    /// @param from the key of a lifeline; empty for a note across all lifelines
+    /// @param arrow in Mermaid's syntax; empty for a note
     private record Line(long atMs, String from, String arrow, String to, String text) {}
 
     private final Map<String, Row> rows;
@@ -130,8 +130,8 @@ final class MermaidSequence {
         return "    Note over " + first + (first.equals(last) ? "" : "," + last) + ": ";
     }
 
-    /// In Mermaid `;` and a line break end a statement, `#` starts a character code, `%%` starts a
-    /// comment, and the word `end` breaks the diagram.
+    /// Shortens and escapes a text. In Mermaid `;` and a line break end a statement, `#` starts a
+    /// character code, `%%` starts a comment, and the word `end` breaks the diagram.
     static String escaped(String words) {
         String cut =
                 words.length() <= TEXT_CHARS_MAX ? words : words.substring(0, TEXT_CHARS_MAX) + "…";

@@ -36,7 +36,7 @@ final class TimelineArrows {
 
     private final List<Arrow> arrows;
 
-    /// @param levels where each lifeline is
+    /// @param levels the y coordinate of each lifeline, by its key
     TimelineArrows(
             DrawingBuilder drawing,
             TimeAxis axis,
@@ -56,7 +56,8 @@ final class TimelineArrows {
         arrows.forEach(this::arrow);
     }
 
-    /// @param isLit whether it belongs to the selection; always true when nothing is selected
+    /// @param isLit whether the request belongs to the selection; always true when nothing is
+    ///   selected
     record Arrow(Message message, double fromY, double toY, boolean isLit) {}
 
     /// Decides which requests belong to the selection.
@@ -143,7 +144,7 @@ final class TimelineArrows {
         }
     }
 
-    /// The time at the node, from the request to the response; open while there is none.
+    /// Draws a bar for the request's time at the node; a dashed outline while there is no response.
     private void service(Arrow arrow, double asked, double answered, boolean ended) {
         double left = Math.max(axis.left(), asked);
         if (answered - left < 2) {
@@ -177,7 +178,7 @@ final class TimelineArrows {
         drawing.add(new Shape.Icon(Shape.Glyph.CROSS, new Box(x - 5, y - 5, 10, 10), paint));
     }
 
-    /// Writes names where they fit: errors first, then the selection, then the newest.
+    /// Labels the arrows where the labels fit: errors first, then the selection, then the newest.
     void name(double pitch) {
         List<Arrow> byWeight = new ArrayList<>(arrows.reversed());
         byWeight.sort((a, b) -> Integer.compare(weight(b), weight(a)));
@@ -196,7 +197,7 @@ final class TimelineArrows {
 
     private static String error(Message message) {
         if (message.injected()) {
-            // A label is cut at its end.
+            // "injected" comes first, because a long label is cut at its end.
             return say("injected: %s", message.api() + " " + message.error());
         }
         return message.api()

@@ -39,8 +39,8 @@ final class TimelineLifelines {
 
     /// The state of a lifeline at its end.
     ///
-    /// @param name the state of its element
-    /// @param text the same for people
+    /// @param name the state of its drawn element
+    /// @param text the translated state, for the tooltip
     private record State(String name, String text) {}
 
     private final DrawingBuilder drawing;

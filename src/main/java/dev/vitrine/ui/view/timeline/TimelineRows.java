@@ -71,7 +71,7 @@ final class TimelineRows {
         return rows;
     }
 
-    /// Clients and groups without a lifeline.
+    /// The number of clients and groups without a lifeline.
     int left() {
         return left;
     }

@@ -19,19 +19,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Decides which requests are drawn as arrows and which are only counted: old ones that the
-/// snapshot no longer has, and all of them if there are too many.
+/// Decides which requests are drawn as arrows and which are only counted. It counts old requests
+/// that the snapshot no longer has, and all requests if there are too many.
 final class TimelineTraffic {
     /// The maximum number of arrows. More are aggregated, or sampled when there is a filter.
     static final int ARROWS_MAX = 400;
 
-    /// The minimum room per arrow, in pixels.
+    /// The minimum width per arrow, in pixels.
     private static final double ARROW_WIDTH = 6;
 
     static final double COLUMN_HEIGHT = 14;
     private static final double COLUMN_WIDTH = 4;
 
-    /// @param share of the highest column, 0 to 1
+    /// @param share the height relative to the highest column, 0 to 1
     record Column(double x, double width, double share, int requests, int errors) {}
 
     private final TimelineViewState viewState;
@@ -67,7 +67,8 @@ final class TimelineTraffic {
         }
     }
 
-    /// When a list is full, requests before its first one are missing.
+    /// The time of the oldest kept request if the list is full, because earlier requests are then
+    /// missing; else 0.
     private static double oldestKeptMs(List<Message> messages) {
         return messages.size() < SnapshotLimits.MESSAGES_MAX ? 0 : messages.getFirst().atMs();
     }
@@ -87,7 +88,7 @@ final class TimelineTraffic {
         }
     }
 
-    /// All requests in the snapshot that match the filter.
+    /// All requests in the time span that match the filter, without sampling or aggregation.
     static List<Message> every(
             Snapshot snapshot, TimelineViewState viewState, TimeAxis axis, TimelineRows rows) {
         return new TimelineTraffic(snapshot, viewState, axis, rows).shown;

@@ -48,7 +48,7 @@ public final class TimelineView implements View {
     private @Nullable Drawing lastDrawing;
 
     /// @param goTo shows the run as it was at a time
-    /// @param runStartMs when the run began that is shown
+    /// @param runStartMs supplies the start time of the shown run
     public TimelineView(Saver saver, LongConsumer goTo, LongSupplier runStartMs) {
         this.saver = saver;
         this.goTo = goTo;
@@ -165,7 +165,8 @@ public final class TimelineView implements View {
                 : SvgPainter.of(drawing, input.palette(), Colour.STAGE, say("Vitrine: timeline"));
     }
 
-    /// What the last drawing shows as a Mermaid sequence diagram; empty before the first.
+    /// The time span of the last drawing as a Mermaid sequence diagram; empty before the first
+    /// drawing.
     public String mermaid() {
         DrawingInput input = last;
         if (input == null) {

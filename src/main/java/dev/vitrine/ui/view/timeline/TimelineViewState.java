@@ -17,7 +17,7 @@ final class TimelineViewState {
     /// Pixels of the wheel that halve or double the time span.
     private static final double ZOOM_PIXELS = 160;
 
-    /// The free share at the right while it follows.
+    /// The share of the time span that stays empty at the right while the view follows the present.
     private static final double AHEAD = 0.03;
 
     private double spanMs = SPAN_MS;
@@ -37,12 +37,12 @@ final class TimelineViewState {
         return axis;
     }
 
-    /// The time at a place of the last drawing.
+    /// The time at an x coordinate of the last drawing.
     long msAt(double x) {
         return Math.round(axis.msAt(x));
     }
 
-    /// Whether a place of the last drawing is on the axis.
+    /// Whether a point of the last drawing is on the axis.
     boolean isOnAxis(double x, double y) {
         return y < TimelineDrawing.AXIS && x >= axis.left() && x <= axis.right();
     }
@@ -66,7 +66,8 @@ final class TimelineViewState {
         endMs -= pixels * axis.msPerPixel();
     }
 
-    /// @param x the fixed point; while it follows, the right end is fixed
+    /// @param x the coordinate that stays fixed; while the view follows the present, the right end
+    ///   stays fixed
     void zoom(double x, double pixels) {
         double factor = Math.pow(2, -pixels / ZOOM_PIXELS);
         double before = spanMs;
@@ -93,7 +94,8 @@ final class TimelineViewState {
         return errorsOnly || !words.isEmpty();
     }
 
-    /// Whether every word is in the API, the client, the node, the error or a partition.
+    /// Whether a request passes the filter. Every word must occur in its API, client, node, error
+    /// or a partition.
     boolean lets(Message message) {
         if (errorsOnly && !message.isError()) {
             return false;

@@ -34,7 +34,7 @@ final class TransactionRow {
     private final TransactionView transaction;
     private final double names;
 
-    /// @param names the width for what is left of the axis
+    /// @param names the width of the column left of the axis
     TransactionRow(TextCanvas canvas, TimeAxis axis, TransactionView transaction, double names) {
         this.canvas = canvas;
         this.axis = axis;
@@ -75,8 +75,8 @@ final class TransactionRow {
 
     // ---- the state machine ----------------------------------------------------------------------
 
-    /// The states that a transaction passes. Its own one is filled; without room for all it is
-    /// alone.
+    /// Draws the states that a transaction passes, with the current state filled. If they do not
+    /// all fit, only the current state is drawn.
     private void states(double x, double y) {
         TransactionState now = transaction.state();
         List<String> all =
@@ -110,7 +110,9 @@ final class TransactionRow {
         }
     }
 
-    /// @return its right end
+    /// Draws the badge of one state.
+    ///
+    /// @return the x coordinate of its right end
     private double state(double x, double y, String name, boolean isCurrent) {
         Colour colour = colour(transaction.state());
         return canvas.drawing
@@ -148,7 +150,8 @@ final class TransactionRow {
         int first = 0;
         while (first < steps.size()) {
             int last = first;
-            // Each partition that is added to an open transaction is a step.
+            // Each partition that is added to an open transaction is a step. Draw these steps as
+            // one bar.
             while (last + 1 < steps.size()
                     && steps.get(first).state() == TransactionState.ONGOING
                     && steps.get(last + 1).state() == TransactionState.ONGOING) {

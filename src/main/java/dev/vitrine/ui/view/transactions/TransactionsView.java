@@ -39,7 +39,7 @@ public final class TransactionsView implements View {
     private final TimeWindow time = new TimeWindow("transactions");
     private long sinceMs;
 
-    /// @param runStartMs when the run began that is shown
+    /// @param runStartMs supplies the start time of the shown run
     public TransactionsView(LongSupplier runStartMs) {
         this.runStartMs = runStartMs;
     }
@@ -124,7 +124,7 @@ public final class TransactionsView implements View {
                 input.width(), Math.max(input.height(), bottom + 10 + TextCanvas.MARGIN));
     }
 
-    /// Some programs take a new id for each transaction. Their old ids go last.
+    /// Idle ids are listed last, because some programs take a new id for each transaction.
     private static boolean isIdle(TransactionView id, long nowMs) {
         return id.state() != TransactionState.ONGOING
                 && (id.steps().isEmpty() || nowMs - id.steps().getLast().atMs() > IDLE_MS);

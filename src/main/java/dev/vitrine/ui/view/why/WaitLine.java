@@ -26,11 +26,11 @@ import java.util.Set;
 
 /// A line of the answer to "why does this wait?". The causes of a line follow it, one level deeper.
 ///
-/// @param effect the place of the line that it explains; -1 for none
+/// @param effect the index of the line that this line explains; -1 for none
 /// @param time `now`, or how long ago it happened
-/// @param reason more words, up to the setting; may be empty
-/// @param isRoot whether it is a fault or what a person did
-/// @param record what a click opens; null for nothing
+/// @param reason an explanation that is shown between the text and the setting; may be empty
+/// @param isRoot whether the line is a first cause: a fault or a person's action
+/// @param record the record that a click opens; null for none
 record WaitLine(
         int depth,
         int effect,
@@ -41,10 +41,10 @@ record WaitLine(
         Subject about,
         boolean isRoot,
         @Nullable RecordLink record) {
-    /// Lines of one answer; a last line says that more are left out.
+    /// The maximum number of lines in one answer. An extra line counts the omitted lines.
     static final int LINES_MAX = 60;
 
-    /// Empty for something without findings.
+    /// Empty for a subject without findings.
     static List<WaitLine> of(Snapshot snapshot, Findings findings, Subject subject) {
         Lines lines = new Lines(snapshot, new ArrayList<>(), new HashSet<>());
         findings.about(subject).forEach(lines::add);
@@ -57,7 +57,7 @@ record WaitLine(
         return List.copyOf(first);
     }
 
-    /// @param explained the states whose causes stand above
+    /// @param explained the states whose causes are already listed
     private record Lines(Snapshot snapshot, List<WaitLine> all, Set<Wait> explained) {
         void add(Finding finding) {
             boolean hasAdvice = !finding.details().isEmpty();

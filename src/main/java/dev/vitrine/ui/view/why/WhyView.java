@@ -37,14 +37,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 
-/// Shows the [Findings] about the selection. If it does not wait, explains its last change: the
-/// chain of causes back to the first one, and below it other known causes. The end of each chain
-/// says why it ends there.
+/// Shows the [Findings] about the selection. If the selection does not wait, the view explains its
+/// last change: the chain of causes back to the first cause, and below it other known causes. The
+/// end of each chain says why it ends there.
 ///
-/// While nothing is selected it explains the newest open incident of a group, else the last
+/// While nothing is selected, the view explains the newest open incident of a group, else the last
 /// election.
 ///
-/// Selecting something from the chain keeps the chain.
+/// Selecting a subject from the chain keeps the chain.
 public final class WhyView implements View {
     private static final double TOP = 19;
     private static final double ROW = 29;
@@ -54,7 +54,8 @@ public final class WhyView implements View {
     private static final double WAIT_ROW = 24;
     private static final double INDENT = 16;
 
-    /// The line that was asked about last; null for the last change of the selection.
+    /// The line of the activity log that is explained; null if the question is about something
+    /// else.
     private @Nullable ActivityLine line;
 
     private long askedSeq = ClusterChange.UNKNOWN;
@@ -64,10 +65,11 @@ public final class WhyView implements View {
     private Runnable redraw = () -> {};
     private Consumer<RecordPlace> onRecord = _ -> {};
 
-    /// Why [#asked] waits, or that it does not; empty when the question is about a change.
+    /// The lines that say why [#asked] waits, or that it does not; empty when the question is about
+    /// a change.
     private List<WaitLine> waits = List.of();
 
-    /// Whether those lines say why something waits. Otherwise they only describe it.
+    /// Whether the lines in `waits` explain a wait. Otherwise they only describe the subject.
     private boolean isWaiting;
 
     private @Nullable Snapshot waitsOf;
@@ -126,8 +128,8 @@ public final class WhyView implements View {
         return words.toString();
     }
 
-    /// @param of the row of its effect; -1 for the main chain
-    /// @param first the template for its first link
+    /// @param of the row of the effect that this chain explains; -1 for the main chain
+    /// @param first the text template for its first link
     private record Chain(int of, String first, List<ClusterChange> links, CauseChain.End end) {}
 
     /// The main chain, then the others.
@@ -155,7 +157,7 @@ public final class WhyView implements View {
         askAnew();
     }
 
-    /// Shows the findings about something that need not be selected, such as the whole cluster.
+    /// Shows the findings about a subject that need not be selected, such as the whole cluster.
     public void ask(Subject subject) {
         askOfSelection();
         asked = subject;
@@ -225,8 +227,9 @@ public final class WhyView implements View {
         waitsIn = Texts.locale();
     }
 
-    /// Below the reasons of a wait, the last change would read like one of them. Only an error that
-    /// a client got belongs there. That a running client has started explains nothing.
+    /// The chain of the last change, or null if it is hidden. Below the reasons of a wait, the last
+    /// change would read like one more reason. An error that a client got does belong there. The
+    /// start of a running client explains nothing.
     private @Nullable CauseChain shownChain() {
         CauseChain now = chain;
         if (now == null || waits.isEmpty()) {
@@ -287,7 +290,7 @@ public final class WhyView implements View {
         canvas.drawing.add(new Shape.Line(x, top, x, bottom, 2, Paint.of(Colour.FAINT)));
     }
 
-    /// A line at the left, from a link down to another of its causes.
+    /// Draws a connector at the left, from a link down to another of its causes.
     private static void branch(TextCanvas canvas, double from, double to) {
         double right = TextCanvas.MARGIN + SPINE / 2;
         double left = TextCanvas.MARGIN + 1;
@@ -311,7 +314,7 @@ public final class WhyView implements View {
         return true;
     }
 
-    /// Updates the chain after new changes, or when something outside the chain is selected.
+    /// Updates the chain after new changes, or when a subject outside the chain is selected.
     @SuppressWarnings("ReferenceEquality") // An unchanged part is the same object.
     private void follow(Diagnostics diagnostics, @Nullable Subject selection) {
         List<ClusterChange> happenings = diagnostics.changes();
@@ -393,7 +396,7 @@ public final class WhyView implements View {
                         : "No recent change is recorded");
     }
 
-    /// @param row counted over all chains
+    /// @param row the row number, counted over all chains
     private static void link(
             TextCanvas canvas, CauseChain why, Chain of, int index, int row, double y) {
         ClusterChange link = of.links.get(index);

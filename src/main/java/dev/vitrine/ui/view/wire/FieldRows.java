@@ -53,9 +53,9 @@ final class FieldRows {
         }
     }
 
-    /// @param path `body.topicData[0].partitionData[0].index`
-    /// @param before empty for one that was added
-    /// @param now empty for one that was removed
+    /// @param path such as `body.topicData[0].partitionData[0].index`
+    /// @param before the old value; empty for an added field
+    /// @param now the new value; empty for a removed field
     record Difference(Change change, String path, String before, String now) {}
 
     /// The differences between two frames, in the order of the second one; removed fields come

@@ -22,7 +22,7 @@ final class FieldText {
         this.topicNames = topicNames;
     }
 
-    /// Its value, with the number of elements of an array.
+    /// The field's value as text; for an array, the number of its elements.
     static String value(DecodedField field) {
         String value = FieldRows.shown(field);
         return value.isEmpty() && field.kind() == Kind.ARRAY && field.type().equals("array")

@@ -20,7 +20,7 @@ import java.util.List;
 
 /// Draws a frame's bytes as hexadecimal numbers and as text, field by field.
 final class HexDump {
-    /// The width of a letter.
+    /// The width of a character, in pixels.
     private static final double LETTER = 7;
 
     private static final int OFFSET_DIGITS = 4;
@@ -52,12 +52,12 @@ final class HexDump {
         return LETTER * (OFFSET_DIGITS + 2 + 3 * perRow + 1 + perRow);
     }
 
-    /// The number of all rows.
+    /// The total number of rows, including those that are scrolled out of view.
     int rows() {
         return (bytes.length + perRow - 1) / perRow;
     }
 
-    /// The row in which the mark starts; -1 for none.
+    /// The row in which the marked bytes start; -1 for none.
     int wanted() {
         return marked == null ? -1 : marked.from() / perRow;
     }
@@ -85,7 +85,7 @@ final class HexDump {
         }
     }
 
-    /// The bytes of one field in one row, as numbers and as letters.
+    /// Draws the bytes of one field in one row, as hexadecimal numbers and as ASCII.
     private void run(DecodedField field, int row, WireViewState.Range run, double x, double y) {
         int rowFrom = row * perRow;
         boolean isMarked = marked != null && marked.covers(run.from(), run.to());

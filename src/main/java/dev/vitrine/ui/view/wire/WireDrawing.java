@@ -93,7 +93,7 @@ public final class WireDrawing {
 
     // ---- the line about it ---------------------------------------------------------------------
 
-    /// `Produce v12 from checkout to broker 2, …`
+    /// Describes a request in one line: `Produce v12 from checkout to broker 2, …`
     public static String text(Message message) {
         return say(
                         "%s v%s from %s to broker %s, correlation id %s, %s",
@@ -310,7 +310,7 @@ public final class WireDrawing {
         double x = MARGIN + 4 + row.depth() * INDENT;
         double valueRight = right - TYPE_WIDTH;
         boolean isGroup = !field.parts().isEmpty();
-        // Muted text would be hard to read on the mark.
+        // Muted text would be hard to read on the highlight.
         Colour muted = isMarked ? Colour.TEXT : Colour.MUTED;
         Colour nameColour = field.kind() == Kind.FRAMING ? muted : Colour.TEXT;
         TextStyle style = isGroup ? TextStyle.STRONG : TextStyle.BODY;

@@ -7,7 +7,7 @@ import static dev.vitrine.support.text.Texts.say;
 public enum WireSide {
     REQUEST(english("Request")),
     RESPONSE(english("Response")),
-    /// What changed since the previous request of the same client, node and API.
+    /// The differences from the previous request of the same client, node and API.
     DIFFERENCE(english("Difference"));
 
     private final String title;

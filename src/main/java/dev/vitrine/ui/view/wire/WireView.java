@@ -31,9 +31,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/// One request and its response, field by field and byte by byte. It shows the selected request,
-/// else the newest one from a client that ended before the last full second, so that the picture
-/// does not change too fast to read.
+/// Shows one request and its response, field by field and byte by byte. That is the selected
+/// request, else the newest finished client request that began before the current second, so that
+/// the picture does not change too fast to read.
 public final class WireView implements View {
     private static final long NEWEST_STAYS_MS = 1_000;
 
@@ -41,8 +41,8 @@ public final class WireView implements View {
     public interface Bytes {
         /// The captured bytes of a request and its response.
         ///
-        /// @param node that received it, or at which it waits
-        /// @param connection its number at that node
+        /// @param node the node that received the request, or at which the request is held
+        /// @param connection the number of the connection at that node
         RequestResponse of(int node, long connection, int correlationId);
     }
 
@@ -105,7 +105,7 @@ public final class WireView implements View {
         onChange.run();
     }
 
-    /// Marks the bytes from `from` up to, and without, `to`, and their fields.
+    /// Marks the bytes from `from` (inclusive) to `to` (exclusive), and their fields.
     public void mark(int from, int to) {
         viewState.choose(new WireViewState.Range(from, to));
         onChange.run();
@@ -208,7 +208,7 @@ public final class WireView implements View {
                 return selected;
             }
             if (decoded != null && decoded.message.seq() == seq) {
-                // The snapshot no longer has it, but this view does.
+                // The snapshot no longer has the selected request, but this view does.
                 return decoded.message;
             }
         }

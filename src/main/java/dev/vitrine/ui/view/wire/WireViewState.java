@@ -10,7 +10,8 @@ final class WireViewState {
     /// Pixels of the wheel per row.
     private static final double ROW_PIXELS = 13;
 
-    /// Bytes from `from` up to, and without, `to`. The value of a field and of its bytes.
+    /// The bytes from `from` (inclusive) to `to` (exclusive). The drawn elements of a field and of
+    /// its bytes carry this value.
     record Range(int from, int to) implements DrawnElement.Value {
         boolean covers(int otherFrom, int otherTo) {
             return from <= otherFrom && otherTo <= to && otherFrom < otherTo;
@@ -37,7 +38,7 @@ final class WireViewState {
         begin();
     }
 
-    /// Starts at the top of another frame.
+    /// Resets the scroll position and the marks for another frame.
     void begin() {
         treeTop = 0;
         hexTop = 0;
@@ -45,7 +46,7 @@ final class WireViewState {
         chosen = null;
     }
 
-    /// The bytes to mark: those under the mouse, else the chosen ones.
+    /// The bytes to mark: the range under the mouse, else the chosen range; null for none.
     @Nullable Range marked() {
         return pointed == null ? chosen : pointed;
     }
@@ -56,7 +57,7 @@ final class WireViewState {
         return before == null ? pointed != null : !before.equals(pointed);
     }
 
-    /// Chooses bytes, or none if these are chosen already.
+    /// Chooses a range of bytes, or clears the choice if that range is chosen already.
     void choose(Range range) {
         chosen = range.equals(chosen) ? null : range;
         reveals = chosen != null;
@@ -78,7 +79,8 @@ final class WireViewState {
         return true;
     }
 
-    /// Where the bytes start, so that the wheel scrolls what is under the mouse.
+    /// Sets the x coordinate at which the hex dump starts, so that the wheel scrolls the pane under
+    /// the mouse.
     void hexFrom(double x) {
         hexX = x;
     }
