@@ -23,16 +23,17 @@ import java.util.TreeMap;
 /// and settings, and takes only the ports.
 ///
 /// @param brokers empty for three, or for as many as the stored data has
-/// @param controllers the separate ones; with 0 each broker is also a controller
+/// @param controllers the number of separate controllers; with 0 each broker is also a controller
 /// @param port of broker 1; with 0 the system chooses; empty for the default
-/// @param nextPorts those of the next brokers, as far as a user's file names them
+/// @param nextPorts the ports of the following brokers, as far as a user's file names them
 /// @param extraPorts see [ClusterConfig]
 /// @param second the listener for clients in containers
 /// @param sasl the listener for clients that log in
 /// @param racks of the brokers, in order
 /// @param settings Kafka's broker settings
 /// @param skipped the names of the settings in the user's file that are not used
-/// @param notices where the cluster differs from the user's file, the most important sentence first
+/// @param notices sentences that say where the cluster differs from the user's file, the most
+///   important first
 public record ClusterSetup(
         OptionalInt brokers,
         int controllers,
@@ -149,7 +150,7 @@ public record ClusterSetup(
                 notices);
     }
 
-    /// A setup that loses this listener loses its extra ports too: its ports are among them.
+    /// Removing the second listener also removes the extra ports, because they include its ports.
     public ClusterSetup withSecond(Optional<SecondListener> listener) {
         return new ClusterSetup(
                 brokers,
@@ -180,7 +181,7 @@ public record ClusterSetup(
                 List.copyOf(sentences));
     }
 
-    /// With ports of the system's choice for logins, if it has that listener.
+    /// Lets the system choose the ports of the SASL listener, if there is one.
     public ClusterSetup withAnySaslPort() {
         return withSasl(sasl.map(it -> it.withPorts(0, List.of())));
     }
@@ -227,16 +228,16 @@ public record ClusterSetup(
                 new Clients(List.of(), List.of()));
     }
 
-    /// The user's settings override those of the timings.
+    /// The user's settings override those of the timing preset.
     ///
-    /// @param data the folder that keeps the cluster; null for a temporary one
+    /// @param data the cluster's data folder; null for a temporary folder
     public ClusterConfig config(TimingPreset timings, @Nullable Path data) {
         ClusterConfig config = putPortsInto(LiveRun.config(topology(), timings));
         ClusterConfig counted = brokers.isPresent() ? config.withRolesAsked() : config;
         return data == null ? counted : counted.withDataDir(data);
     }
 
-    /// Another cluster, on the ports of this one.
+    /// Applies the ports and listeners of this setup to another cluster's configuration.
     public ClusterConfig putPortsInto(ClusterConfig config) {
         return config.withBasePort(firstPort())
                 .withFilePorts(nextPorts, extraPorts)

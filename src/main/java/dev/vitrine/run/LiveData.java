@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.function.Predicate;
 
-/// The present of a live run, read from its nodes and clients.
+/// The current data of a live run, read from its nodes and clients.
 record LiveData(LiveRun run) implements RunData {
     @Override
     public LogRange records(TopicPartition id, int node, long fromOffset, int recordsMax) {

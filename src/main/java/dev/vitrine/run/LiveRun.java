@@ -36,7 +36,7 @@ public final class LiveRun implements Run, AutoCloseable {
     /// The second of two runs side by side; null for a single run.
     private volatile @Nullable LiveRun right;
 
-    /// @param isAnnounced whether Kafka's tools find it without an address
+    /// @param isAnnounced whether Kafka's tools find the cluster without an address
     private LiveRun(Cluster cluster, TimingPreset timings, boolean isAnnounced) {
         this.cluster = cluster;
         this.workload =
@@ -46,7 +46,8 @@ public final class LiveRun implements Run, AutoCloseable {
         this.announced = isAnnounced ? RunningClusters.ofUser().add(cluster.bootstrap()) : null;
     }
 
-    /// The nodes of a topology. Its settings override those of the timings.
+    /// The cluster configuration for a topology. The topology's settings override those of the
+    /// timing preset.
     public static ClusterConfig config(Topology topology, TimingPreset timings) {
         return LessonCluster.config(topology, timings);
     }
@@ -60,15 +61,15 @@ public final class LiveRun implements Run, AutoCloseable {
         return new LiveRun(Cluster.start(config, hub), timings, true);
     }
 
-    /// A run on a cluster that has started. It closes that cluster.
+    /// Wraps a cluster that has already started. Closing the run closes that cluster.
     public static LiveRun on(Cluster cluster, TimingPreset timings) {
         return new LiveRun(cluster, timings, false);
     }
 
-    /// Starts a second run with this run's time. Each later action of [#executor] reaches both, and
-    /// both end together. Call it once, before the first action.
+    /// Starts a second run with this run's clock. Each later action of [#executor] reaches both,
+    /// and both end together. Call it once, before the first action.
     ///
-    /// @param onLeft changes an action for this run, like `onRight` for the second
+    /// @param onLeft adapts an action for this run, as `onRight` does for the second run
     /// @throws ClusterException as [#start]
     public LiveRun startRight(
             ClusterConfig config,
@@ -120,13 +121,15 @@ public final class LiveRun implements Run, AutoCloseable {
         return all;
     }
 
-    /// Starts a search for lost and duplicate records. The caller closes it before the run.
+    /// Starts a search for lost and duplicate records. The caller must close the auditor before the
+    /// run.
     public Auditor startAuditor() {
         return new Auditor(workload, new ClusterLogs(cluster, workload));
     }
 
-    /// Records everything that is not in the events: frames, record batches and the ledger. The
-    /// recording ends before the cluster does: that end is no failure of its brokers.
+    /// Records the data that is not in the events: frames, record batches and the ledger. The
+    /// recording ends before the cluster closes, so that the shutdown is not recorded as a failure
+    /// of the brokers.
     ///
     /// @return the auditor, which finds lost records for the ledger
     public Auditor recordTo(Recorder recorder) {

@@ -25,7 +25,8 @@ public final class LogReadText {
     static final int VALUE_CHARS_MAX = 120;
     static final int HEADER_CHARS_MAX = 24;
 
-    /// The records of other programs often differ late, as in a field of JSON.
+    /// The limit for records of external programs. These often differ only late, such as in one
+    /// JSON field.
     static final int OUTSIDE_CHARS_MAX = 256;
 
     private static final String ELLIPSIS = "…";
@@ -85,7 +86,7 @@ public final class LogReadText {
     private static String key(LoggedRecord record, boolean isFromOutside) {
         Payload key = record.key();
         if (key != null && record.control()) {
-            // Its four bytes are a version and a type, and no number.
+            // The four bytes of a control record's key are a version and a type, not a number.
             return "0x" + HexFormat.of().formatHex(key.bytes());
         }
         return isFromOutside ? line(key, OUTSIDE_CHARS_MAX, NONE) : text(key, KEY_CHARS_MAX, NONE);

@@ -19,12 +19,12 @@ import java.util.List;
 ///
 /// @param snapshot of the same moment as `data`
 public record RecordLookup(RunData data, Snapshot snapshot, Recording recording) {
-    /// @param isRemoved whether compaction has removed it from its log
+    /// @param isRemoved whether compaction has removed the record from its log
     public record Found(LoggedRecord record, RecordRow row, boolean isRemoved) {}
 
-    /// Blocks.
+    /// Blocks while it reads the logs.
     ///
-    /// @return null if nothing has the record
+    /// @return null if neither a log nor the recording has the record
     public @Nullable Found find(RecordPlace place) {
         TopicView topic = snapshot.topic(place.id().topic());
         PartitionView partition = snapshot.partition(place.id().topic(), place.id().partition());
@@ -58,9 +58,10 @@ public record RecordLookup(RunData data, Snapshot snapshot, Recording recording)
         return recorded == null ? null : new Found(recorded, data.row(recorded), isRemoved);
     }
 
-    /// The logs of a partition that can be read. A recording also has those of nodes that are down.
+    /// The logs of a partition that can be read. In a recording that includes the logs of nodes
+    /// that are down.
     ///
-    /// @param first the node whose log is first, if it is among them
+    /// @param first the node whose log comes first, if that log is readable
     static List<ReplicaView> readable(
             RunData data, Snapshot snapshot, PartitionView partition, int first) {
         return partition.logs().stream()

@@ -13,10 +13,10 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// What a person searches for in keys, values and headers. Capital letters do not count. It also
-/// finds a serialized number by its digits, and bytes by `0x` and their hexadecimal digits.
+/// A text to search for in keys, values and headers, ignoring case. The query also finds a
+/// serialized number by its digits, and bytes by `0x` and their hexadecimal digits.
 public final class RecordQuery {
-    /// The characters of an excerpt before and after what was found.
+    /// The number of characters in an excerpt before and after the match.
     private static final int BEFORE = 12;
 
     private static final int AFTER = 80;
@@ -26,7 +26,7 @@ public final class RecordQuery {
     private final String words;
     private final Pattern pattern;
 
-    /// The bytes that it names, as hexadecimal digits; empty for none.
+    /// The bytes that a `0x` query names, as hexadecimal digits; empty for other queries.
     private final String hex;
 
     public enum Part {
@@ -35,7 +35,7 @@ public final class RecordQuery {
         HEADER
     }
 
-    /// @param excerpt one line with what was found
+    /// @param excerpt one line that contains the match
     public record Match(Part part, String excerpt) {}
 
     /// @param words empty finds every record
@@ -55,7 +55,7 @@ public final class RecordQuery {
         return words.isEmpty();
     }
 
-    /// Where it is in a text; -1 if it is not there, or empty.
+    /// The index of the first match in a text; -1 if there is none or the query is empty.
     public int indexIn(String text) {
         Matcher found = pattern.matcher(text);
         return !isEmpty() && found.find() ? found.start() : -1;
@@ -65,7 +65,7 @@ public final class RecordQuery {
         return words.length();
     }
 
-    /// Null if the record does not have it.
+    /// The first match in the value, the key or the headers, in this order; null if there is none.
     @Nullable Match in(LoggedRecord record) {
         if (isEmpty()) {
             return new Match(Part.VALUE, "");
@@ -118,7 +118,7 @@ public final class RecordQuery {
         return null;
     }
 
-    /// Binary formats such as Avro contain texts, too.
+    /// Decodes any bytes as UTF-8, because binary formats such as Avro contain text, too.
     private static String lenient(Payload payload) {
         return new String(payload.bytes(), UTF_8);
     }

@@ -32,7 +32,7 @@ public record RecordRow(
     /// @param batchOffset the first offset of its batch
     /// @param sequence the number that an idempotent producer gave the record; -1 for none
     /// @param size null when unknown
-    /// @param outcome of the batch's transaction; null where the snapshot tells that
+    /// @param outcome the outcome of the batch's transaction; null if the snapshot has it
     public record Place(
             long batchOffset, int sequence, @Nullable Size size, @Nullable Outcome outcome) {}
 
@@ -73,7 +73,7 @@ public record RecordRow(
         COMMIT,
         /// The marker of an aborted transaction.
         ABORT,
-        /// Of the controllers' quorum.
+        /// Any other control record, such as those of the controllers' quorum.
         OTHER
     }
 
@@ -87,7 +87,8 @@ public record RecordRow(
         return timestampMs >= 0 || place != null;
     }
 
-    /// Whether it is known, and a program of the user or a person has chosen all of its content.
+    /// Whether the record is known and comes from a user's program or a person, not from a built-in
+    /// client.
     public boolean isFromOutside() {
         return id == null && control == null && isKnown();
     }

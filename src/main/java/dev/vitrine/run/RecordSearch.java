@@ -18,7 +18,7 @@ import java.util.List;
 /// One search in the partitions of a topic. It reads them in turn, each from its newest records
 /// backwards, so that a limit leaves out the oldest ones.
 public final class RecordSearch {
-    /// A search ends at each of these limits.
+    /// A search ends when it reaches any of these limits.
     public static final int HITS_MAX = 200;
 
     public static final int OFFSETS_MAX = 200_000;
@@ -62,7 +62,7 @@ public final class RecordSearch {
     /// The part of a log that is still to be read.
     ///
     /// @param to exclusive
-    /// @param turn how many offsets are next
+    /// @param turn the number of offsets to read in the next turn
     private record Rest(ReplicaView log, long to, int turn) {}
 
     /// @param snapshot of the same moment as `data`
@@ -77,7 +77,7 @@ public final class RecordSearch {
         isCancelled = true;
     }
 
-    /// Blocks. Call it once.
+    /// Searches a topic, and blocks until the search ends. Call it once.
     public Result in(TopicView topic) {
         Deque<Rest> rests = new ArrayDeque<>();
         for (PartitionView partition : topic.partitions()) {
@@ -89,7 +89,8 @@ public final class RecordSearch {
                 unread.add(partition.id());
             }
         }
-        // Every partition gets as many turns, or the newest hits of the last ones would be missing.
+        // Every partition gets the same number of turns. Otherwise the newest hits of the last
+        // partitions would be missing.
         while (!rests.isEmpty() && hits.size() <= HITS_MAX && mayRead()) {
             for (int left = rests.size(); left > 0 && mayRead(); left--) {
                 takeTurn(rests.removeFirst(), rests);
@@ -123,7 +124,7 @@ public final class RecordSearch {
         return !isCancelled && offsets < OFFSETS_MAX && bytes < BYTES_MAX;
     }
 
-    /// @param rests gets what is left of the log
+    /// @param rests the queue that receives the unread rest of the log
     private void takeTurn(Rest rest, Deque<Rest> rests) {
         ReplicaView log = rest.log;
         long from =
@@ -147,7 +148,7 @@ public final class RecordSearch {
         }
     }
 
-    /// @return the offset after those that were read
+    /// @return the next offset to read
     private long read(ReplicaView log, long from, long to) {
         LoggedRecords answer = data.wholeRecords(log.id(), log.node(), from, (int) (to - from));
         // A log that has become shorter has nothing more.

@@ -36,7 +36,7 @@ import java.util.function.Predicate;
 /// @param ms the requested time
 public record RecordedMoment(RecordedRun run, long ms, Snapshot snapshot, LedgerPage ledger)
         implements RunData {
-    /// The offsets in which later records with the same key are looked for.
+    /// The maximum number of offsets that are scanned for later records with the same key.
     private static final int COMPACTED_MAX = 10_000;
 
     @Override
@@ -145,8 +145,9 @@ public record RecordedMoment(RecordedRun run, long ms, Snapshot snapshot, Ledger
         return log;
     }
 
-    /// Removes the records that compaction has removed. A recording does not store which ones, but
-    /// of each key only the last one is left, or nothing if that was a tombstone.
+    /// Removes the records that compaction has removed. A recording does not store which those are.
+    /// But compaction leaves only the last record of each key, or no record if that was a
+    /// tombstone.
     private void compact(List<RecordRow> rows, String topicId, ReplicaView log, long from) {
         long to = Math.min(log.compactedTo(), from + COMPACTED_MAX);
         Map<Long, LoggedRecord> known =

@@ -11,12 +11,13 @@ public record RecordedRun(Recording recording) implements Run {
         return at(ms, recording.momentAt(ms));
     }
 
-    /// The same, after exactly this number of events.
+    /// Computes the moment after exactly this number of events.
     public RecordedMoment at(long ms, long events) {
         return new RecordedMoment(this, ms, recording.at(events), recording.ledgerAt(ms));
     }
 
-    /// The same with a number of events between two limits. Many events can have the same time.
+    /// Computes a moment, with its number of events clamped to two limits. Many events can have the
+    /// same time.
     public RecordedMoment at(long ms, long eventsMin, long eventsMax) {
         return at(ms, Math.max(eventsMin, Math.min(recording.momentAt(ms), eventsMax)));
     }

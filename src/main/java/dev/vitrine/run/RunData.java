@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.function.Predicate;
 
-/// What a snapshot does not contain, at one moment of a run: the records in the logs, the ledger
-/// and the bytes of frames. Any thread may call.
+/// The data that a snapshot does not contain, at one moment of a run: the records in the logs, the
+/// ledger and the bytes of frames. Any thread may call.
 public interface RunData {
     Run run();
 
@@ -26,7 +26,8 @@ public interface RunData {
     /// log or does not answer.
     LogRange records(TopicPartition id, int node, long fromOffset, int recordsMax);
 
-    /// As [#records], with all bytes and headers. A recording leaves out what it does not have.
+    /// As [#records], with all bytes and headers. A recording leaves out the records that it does
+    /// not have.
     LoggedRecords wholeRecords(TopicPartition id, int node, long fromOffset, int recordsMax);
 
     /// A record of this run as text.
@@ -38,7 +39,7 @@ public interface RunData {
     /// See [Ledger#stored]. Cheap enough to ask in each frame.
     long stored();
 
-    /// Null when nothing is known.
+    /// Null if the record is unknown.
     @Nullable RecordFate fate(RecordId id);
 
     /// The records that meet a condition, oldest first. Slow.
@@ -47,7 +48,8 @@ public interface RunData {
     /// How far a group of this process has read a partition; null when nothing is known.
     @Nullable GroupPosition position(String group, TopicPartition partition);
 
-    /// What a consumer of this process read after its first `count` records, as far as it is known.
+    /// The records that a consumer of this process read after its first `count` records, as far as
+    /// they are known.
     List<ReadRun> readsSince(String consumer, long count);
 
     /// The bytes of a request and its response, as far as they are stored.

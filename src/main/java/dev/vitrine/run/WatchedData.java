@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.function.Predicate;
 
-/// The present of a watched cluster. It has records, but no ledger, frames or faults.
+/// The current data of a watched cluster. It has records, but no ledger, frames or faults.
 record WatchedData(WatchedRun run) implements RunData {
     @Override
     public LogRange records(TopicPartition id, int node, long fromOffset, int recordsMax) {

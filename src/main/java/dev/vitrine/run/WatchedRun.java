@@ -54,7 +54,7 @@ public final class WatchedRun implements Run, AutoCloseable {
                     observer.poll(
                             () -> beganMs + Math.max(0, nowMs() - beganMs) / POLL_MS * POLL_MS);
             brokers = look.cluster().brokers();
-            // An interrupted poll lacks answers.
+            // An interrupted poll is incomplete, so it is dropped.
             if (!isClosed) {
                 then.accept(events.of(look));
             }

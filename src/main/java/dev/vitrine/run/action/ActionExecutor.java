@@ -61,7 +61,7 @@ public final class ActionExecutor {
 
     private static final Duration READY_MAX = Duration.ofSeconds(20);
 
-    /// The most unawaited requests without an answer.
+    /// The maximum number of unawaited requests without an answer.
     static final int UNAWAITED_MAX = 20;
 
     private final Cluster cluster;
@@ -99,14 +99,16 @@ public final class ActionExecutor {
         this.limits = limits;
     }
 
-    /// Says who runs the actions on the student's program. Until then they are rejected.
+    /// Sets the handler for actions on the student's program. Until then these actions are
+    /// rejected.
     public void setProgram(Consumer<Action.OfProgram> program) {
         this.program = program;
     }
 
-    /// From now on each action also reaches a second cluster. The log has it once, as it was given.
+    /// From now on each action also reaches a second cluster. The log has each action once, as it
+    /// was given.
     ///
-    /// @param onLeft changes an action for this cluster, like `onRight` for the other
+    /// @param onLeft adapts an action for this cluster, as `onRight` does for the other cluster
     public void runAlsoOn(
             ActionExecutor right, UnaryOperator<Action> onLeft, UnaryOperator<Action> onRight) {
         sides =
@@ -116,7 +118,7 @@ public final class ActionExecutor {
                         right::holdRate);
     }
 
-    /// Runs the actions that are commands of Kafka.
+    /// The runner for actions that are Kafka's command-line tools.
     public CommandRunner commands() {
         return commands;
     }
@@ -205,7 +207,8 @@ public final class ActionExecutor {
         }
     }
 
-    /// A client that starts again does not count as stopped.
+    /// Checks each action against the limits, except the stop of a client that the same list starts
+    /// again.
     private void checkLimits(List<Action> actions) {
         Set<String> started =
                 actions.stream().map(Action::startedClient).collect(Collectors.toSet());
@@ -233,7 +236,7 @@ public final class ActionExecutor {
         }
     }
 
-    /// The action that started a client, also if it has ended lately.
+    /// The action that started a client, also if the client has ended recently.
     public Optional<Action> startOf(String client) {
         return Optional.ofNullable(workload.lastProducerPlan(client))
                 .<Action>map(Action.StartProducer::new)
@@ -287,7 +290,8 @@ public final class ActionExecutor {
         return effect;
     }
 
-    /// A node that does not exist may have any role: the cluster says that it is missing.
+    /// Rejects a fault that would have no effect. An unknown node passes for any role, because the
+    /// cluster reports that it is missing.
     private Fault checked(Fault fault) {
         var nodes = cluster.nodes();
         new IdleFaults(
@@ -354,8 +358,9 @@ public final class ActionExecutor {
         return CompletableFuture.completedFuture(null);
     }
 
-    /// The address that a client starts with, if its settings name a broker: `broker 2`. Otherwise
-    /// empty: the client knows all brokers.
+    /// The bootstrap address of a client. `broker 2` becomes that broker's address, and an address
+    /// must belong to this cluster. Empty if the setting is absent: the client then knows all
+    /// brokers.
     private String firstAddress(Map<String, String> settings) {
         String named = settings.getOrDefault(BOOTSTRAP, "");
         if (!named.startsWith(BROKER)) {
@@ -391,7 +396,7 @@ public final class ActionExecutor {
         cluster.awaitPropagation(PROPAGATION_MAX);
     }
 
-    /// It avoids the brokers that are paused now.
+    /// The administrator, set to avoid the brokers that are paused now.
     private Administrator administrator() {
         workload.administrator()
                 .avoid(

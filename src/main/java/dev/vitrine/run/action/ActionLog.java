@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 ///
 /// Any thread may call.
 public final class ActionLog {
-    /// The most entries of a run. Later actions are not logged, and [#fullAtMs] is the time of the
-    /// first of them.
+    /// The maximum number of entries. Later actions are not logged, and [#fullAtMs] is the time of
+    /// the first of them.
     public static final int ENTRIES_MAX = 10_000;
 
     private static final int NEWEST_MAX = 200;
@@ -31,7 +31,7 @@ public final class ActionLog {
     ///
     /// @param atMs when the action began
     /// @param scripted true for a step of the lesson, false for the user
-    /// @param follows whether one request of the user has caused it and the action before
+    /// @param follows whether the action belongs to the same user request as the previous action
     public record Done(long atMs, Action action, boolean scripted, boolean follows)
             implements Entry {
         public Done(long atMs, Action action, boolean scripted) {
@@ -54,7 +54,7 @@ public final class ActionLog {
     private final List<Entry> entries = new ArrayList<>();
     private long fullAtMs = Long.MAX_VALUE;
 
-    /// The actions that have begun and are not in the log yet.
+    /// The number of actions that have begun and are not in the log yet.
     private int underWay;
 
     private volatile List<Done> newest = List.of();
@@ -79,8 +79,8 @@ public final class ActionLog {
         }
     }
 
-    /// Runs work that begins an action and adds it. It holds no lock meanwhile: a request can wait
-    /// for the cluster until the user repairs it.
+    /// Runs work that begins an action and adds it to the log. No lock is held meanwhile, because a
+    /// request can wait for the cluster until the user repairs it.
     <T> T whileUnderWay(Supplier<T> work) {
         countUnderWay(1);
         try {
@@ -126,7 +126,7 @@ public final class ActionLog {
                 wait();
             }
         } catch (InterruptedException e) {
-            // The caller's next wait ends its thread.
+            // Keep the interrupt flag, so that the caller's next wait ends its thread.
             Thread.currentThread().interrupt();
         }
         return entries.stream()

@@ -5,7 +5,7 @@ import dev.vitrine.lesson.Action;
 
 import java.util.Optional;
 
-/// What [Event.UserActed] says about an action.
+/// The content of the [Event.UserActed] event for an action.
 record ActionReport(UserAction action, String name) {
     /// Empty if a node or a client reports the action, or if it shows its result elsewhere.
     static Optional<ActionReport> of(Action action) {

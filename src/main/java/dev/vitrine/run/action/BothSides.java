@@ -17,9 +17,9 @@ record BothSides(
         Function<Action, CompletableFuture<Void>> left,
         Function<Action, CompletableFuture<Void>> right,
         Consumer<String> holdRightRate) {
-    /// @return completes when the action has taken effect on both
-    /// @throws RuntimeException that of the left cluster, or else a [ClusterException] for the
-    ///   right one. The other cluster has got the action nevertheless
+    /// @return completes when the action has taken effect on both clusters
+    /// @throws RuntimeException the exception of the left cluster, or else a [ClusterException] for
+    ///   the right cluster. The other cluster has received the action nevertheless
     CompletableFuture<Void> begin(Action action) {
         if (isOnlyLeft(action)) {
             return left.apply(action);
@@ -44,7 +44,8 @@ record BothSides(
         }
     }
 
-    /// Both clusters have one time, and the number of a frame means something only in one of them.
+    /// Time commands and actions on one frame reach only the left cluster. Both clusters share one
+    /// clock, and a frame number is valid in only one cluster.
     private static boolean isOnlyLeft(Action action) {
         if (action instanceof Action.Break(var template)) {
             Fault fault = template.fault();

@@ -26,7 +26,7 @@ public final class CommandRunner implements AutoCloseable {
     /// How long a command may run, in real time. A busy computer needs long to start Java.
     public static final Duration RUN_MAX = Duration.ofSeconds(90);
 
-    /// The most commands that run at the same time, and the most outputs that are kept.
+    /// The maximum number of commands that run at the same time, and of outputs that are kept.
     private static final int COMMANDS_MAX = 8;
 
     private static final Duration PROPAGATION_MAX = Duration.ofSeconds(4);
@@ -53,7 +53,7 @@ public final class CommandRunner implements AutoCloseable {
                         .brokerPort();
     }
 
-    /// The ports of all brokers, with those for logins.
+    /// The ports of all brokers, including their login ports.
     public List<Integer> ports() {
         return Stream.concat(
                         brokers().stream().map(NodeStatus::brokerPort),

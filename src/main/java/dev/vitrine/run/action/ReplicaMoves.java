@@ -11,7 +11,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// Plans which replicas leave a broker or come to it. A move is the new list of a partition.
+/// Plans which replicas leave a broker or come to it. A move is the new replica list of a
+/// partition.
 ///
 /// @param running the brokers that can give and take replicas
 public record ReplicaMoves(List<Replicas> partitions, List<Integer> running) {
@@ -23,7 +24,8 @@ public record ReplicaMoves(List<Replicas> partitions, List<Integer> running) {
                 .findFirst();
     }
 
-    /// Each replica goes to the running broker with the fewest. Ask [#stuckOn] first.
+    /// Plans the moves that empty a broker. Each replica goes to the running broker with the fewest
+    /// replicas. Call [#stuckOn] first.
     public List<Replicas> off(int broker) {
         Map<Integer, Integer> loads = loads();
         List<Replicas> moves = new ArrayList<>();
@@ -39,8 +41,8 @@ public record ReplicaMoves(List<Replicas> partitions, List<Integer> running) {
         return moves;
     }
 
-    /// Gives a running broker the average number of replicas, from brokers that have more. It
-    /// replaces preferred leaders until it has its share of these, too.
+    /// Plans the moves that give a running broker the average number of replicas, from brokers that
+    /// have more. The broker replaces preferred leaders until it has its share of these, too.
     public List<Replicas> shareOf(int broker) {
         Map<Integer, Integer> loads = loads();
         int share = average(loads.values().stream().mapToInt(Integer::intValue).sum());
@@ -48,7 +50,7 @@ public record ReplicaMoves(List<Replicas> partitions, List<Integer> running) {
                 average(partitions.size())
                         - on(broker).filter(each -> each.brokers().getFirst() == broker).count();
         List<Replicas> moves = new ArrayList<>();
-        // In this order the topics take turns.
+        // Sorted by partition number, so that the topics take turns.
         for (Replicas each :
                 partitions.stream().sorted(Comparator.comparingInt(Replicas::partition)).toList()) {
             List<Integer> givers =

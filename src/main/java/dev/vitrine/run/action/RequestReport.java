@@ -11,11 +11,12 @@ import dev.vitrine.support.text.Message;
 
 import java.util.List;
 
-/// Says in [Event.ActionEnded] what a [UserRequest] was for.
+/// Builds the [Event.ActionEnded] event, which names the purpose of a [UserRequest].
 final class RequestReport {
     private RequestReport() {}
 
-    /// Clients and brokers may restart for the main action, and an election may follow a move.
+    /// Reports the main action of a request. Restarts of clients and brokers may surround that
+    /// action, and an election may follow a move.
     static Event.ActionEnded of(List<Action> request, long atMs) {
         Action main =
                 request.reversed().stream()

@@ -6,7 +6,8 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 
-/// A request to the cluster that does not stop the lesson. It is repeated until there is an answer.
+/// A request to the cluster that does not block the lesson. It is repeated until there is an
+/// answer.
 ///
 /// ```text
 /// begin ──► asking ──► done

@@ -19,7 +19,7 @@ public final class UserRequest {
 
     private UserRequest() {}
 
-    /// As [#run], for work that takes an earlier request back.
+    /// As [#run], for work that undoes an earlier request.
     public static void undo(Runnable work) {
         run(() -> {
             CURRENT.get().isUndo = true;
@@ -27,7 +27,7 @@ public final class UserRequest {
         });
     }
 
-    /// Whether this thread takes a request back.
+    /// Whether this thread is undoing a request.
     public static boolean isUndoing() {
         return CURRENT.isBound() && CURRENT.get().isUndo;
     }
@@ -46,7 +46,7 @@ public final class UserRequest {
                 });
     }
 
-    /// Work within a request belongs to that request.
+    /// Runs work in this thread's current request, or in a new request if there is none.
     static <T> T call(Function<UserRequest, T> work) {
         if (CURRENT.isBound()) {
             return work.apply(CURRENT.get());

@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.Objects;
 
-/// Tells by the state of the cluster and its clients whether an action has taken effect, whoever
-/// did it.
+/// Decides from the state of the cluster and its clients whether an action has taken effect,
+/// whoever ran it.
 final class ActionEffects {
     enum Effect {
         MISSING,
@@ -120,7 +120,8 @@ final class ActionEffects {
         return workload.clients().contains(client);
     }
 
-    /// Kafka's settings may differ: a user starts clients with other defaults.
+    /// Compares the plans without their Kafka settings, because a user starts clients with other
+    /// defaults.
     private static boolean isLike(ProducerPlan wanted, @Nullable ProducerPlan running) {
         return running != null
                 && running.topic().equals(wanted.topic())
@@ -157,7 +158,8 @@ final class ActionEffects {
                 && made.settings().entrySet().containsAll(plan.settings().entrySet());
     }
 
-    /// A refused change leaves no state, and a snapshot has no timestamps.
+    /// Whether a snapshot can show this offset reset. A refused reset leaves no state, and a
+    /// snapshot has no timestamps.
     private static boolean isVisible(NewOffsets wanted) {
         return !wanted.mayFail() && !(wanted.position() instanceof Position.Time);
     }
@@ -196,8 +198,8 @@ final class ActionEffects {
         };
     }
 
-    /// The snapshot has only the settings of topics. Those of brokers and groups are as they were
-    /// last set.
+    /// Whether a setting has the wanted value. The snapshot has only the settings of topics. For
+    /// brokers and groups, the last value in the action log counts.
     private boolean isSet(Action.Configure wanted, Snapshot now) {
         if (wanted.owner() instanceof Owner.Topic(String name)) {
             TopicView topic = now.topic(name);
@@ -230,7 +232,7 @@ final class ActionEffects {
             case Fault.Restart(int node) -> isIn(node, NodeStatus.State.RUNNING);
             case Fault.Resume(int node) -> isIn(node, NodeStatus.State.RUNNING);
             case Fault.Pause(int node) -> isIn(node, NodeStatus.State.PAUSED);
-            // It may be over before anybody looks.
+            // A counted fault may be over before it is checked.
             case Fault.Fail fail when fail.isCounted() -> Effect.INVISIBLE;
             case Fault.OfLinks links -> Effect.of(isInEffect(links));
             case Fault.OfMachine _ ->

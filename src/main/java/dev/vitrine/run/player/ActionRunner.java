@@ -69,7 +69,7 @@ final class ActionRunner {
         this.script = script;
     }
 
-    /// The same actions with the present brokers.
+    /// Resolves a fault template to actions on concrete brokers. Other actions stay unchanged.
     ///
     /// @throws LessonFailedException if a broker is not known now
     List<Action> resolve(Action action) {
@@ -88,8 +88,8 @@ final class ActionRunner {
                 .toList();
     }
 
-    /// Call it before the actions run. A producer that is paused right after its start sends no
-    /// record in between, however slow the computer is.
+    /// Holds back each producer that is paused right after its start, so that it sends no record in
+    /// between, however slow the computer is. Call it before the actions run.
     void prepare(List<Action> actions) {
         for (int i = 0; i + 1 < actions.size(); i++) {
             if (actions.get(i) instanceof Action.StartProducer(var plan)
@@ -149,8 +149,8 @@ final class ActionRunner {
         }
     }
 
-    /// A step that holds commits means later ones. On a slow computer, those of the step before may
-    /// still be on their way.
+    /// Waits for pending offset commits before a fault that holds commits. The fault is meant for
+    /// later commits, but on a slow computer those of the previous step may still be in flight.
     private void awaitEarlierCommits(Action action) throws InterruptedException {
         if (action instanceof Action.Break(FaultTemplate template)
                 && !cluster.clock().isPaused()
@@ -214,15 +214,15 @@ final class ActionRunner {
                 && plan.isShared()
                 && !cluster.clock().isPaused()) {
             // A new share group begins at its first fetch, and members get records in the order in
-            // which they ask.
-            // During a fault it may never begin.
+            // which they fetch. During a fault the group may never begin.
             Activity activity = new Activity(cluster, run.workload(), run.timings(), false);
             observer.await(
                     now -> hasFetchedOrEnded(now, plan) || activity.isStuck(now), Wait.WITHIN_MS);
         }
     }
 
-    /// It ends halfway to the next record, when the last one has arrived.
+    /// Sends the records one by one, at the action's interval. Returns half an interval after the
+    /// last record, when that record has arrived.
     private void sendSlowly(Action.Send send, boolean scripted) throws InterruptedException {
         long fromMs = cluster.clock().nowMs();
         for (int sent = 1; sent <= send.records(); sent++) {
@@ -247,7 +247,8 @@ final class ActionRunner {
                         .anyMatch(api -> RequestApi.of(api).fetches());
     }
 
-    /// A node that the user has just asked to stop can be restarted a little later.
+    /// Before a restart, waits until the node has stopped. The user may have only just asked it to
+    /// stop.
     private void awaitStopped(Action action) throws InterruptedException {
         if (action instanceof Action.Break(FaultTemplate template)
                 && template.fault() instanceof Fault.Restart(int node)) {
@@ -255,8 +256,8 @@ final class ActionRunner {
         }
     }
 
-    /// A consumer that has just been closed is still a member for a moment, and one that crashed
-    /// until its session timeout is over.
+    /// Before an offset reset, waits until stopped consumers have left the group. A closed consumer
+    /// is still a member for a moment, and a crashed consumer until its session timeout is over.
     private void awaitLeft(Action action) throws InterruptedException {
         if (action instanceof Action.SetOffsets(NewOffsets offsets)) {
             observer.await(now -> !isOnlyLeaving(now, offsets.group()), LEAVE_MS_MAX);

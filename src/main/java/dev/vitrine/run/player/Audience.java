@@ -21,8 +21,8 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
-/// Receives what happens in a lesson, for a window or a page of text. The player calls it on its
-/// own thread and waits until each call returns.
+/// A listener for the events of a lesson, such as a window or a page of text. The player calls it
+/// on the player's thread, and waits until each call returns.
 public interface Audience {
     /// Whether there is a user who can resume time when it is paused.
     default boolean isPerson() {
@@ -32,18 +32,19 @@ public interface Audience {
     /// The cluster is ready and the first clients of the lesson run.
     default void onReady() {}
 
-    /// The student changes the cluster of a challenge, until he wants to test it.
+    /// Waits while the student changes the cluster of a challenge, until the student starts the
+    /// test.
     ///
-    /// @param settings what he may change
+    /// @param settings the settings that the student may change
     /// @return the values that the lesson should still set before the test, by
-    ///   [dev.vitrine.lesson.ChangeableSetting#key]; without a student those of the solution
+    ///   [dev.vitrine.lesson.ChangeableSetting#key]; without a student, the values of the solution
     /// @throws InterruptedException when the lesson must end
     default Map<String, String> awaitChanges(Challenge challenge, ChallengeSettings settings)
             throws InterruptedException {
         return challenge.solution();
     }
 
-    /// Whether a student still makes the moves of a puzzle. The player asks again and again.
+    /// Whether a student still makes the moves of a puzzle. The player polls this method.
     default boolean isSolving(GoalWatch goal) {
         return false;
     }
@@ -60,13 +61,12 @@ public interface Audience {
     /// @param number the chapter and the step: `2.3`
     default void onStep(String number, Step step) {}
 
-    /// What the window should show during a step; [ViewDirective.Resolved#UNCHANGED] if the step
-    /// does not say.
+    /// Gets the view directive of a step; [ViewDirective.Resolved#UNCHANGED] if the step has none.
     default void onLook(ViewDirective.Resolved directive) {}
 
-    /// What the step's texts refer to, with the present values. It is called before the narration,
-    /// and again before the explanation. A step without references does not call it. After the test
-    /// of a challenge it gets those of the texts that explain the result.
+    /// Gets the references of the step's texts, with the present values. The player calls it before
+    /// the narration, and again before the explanation, but not for a step without references.
+    /// After the test of a challenge it gets the references of the texts that explain the result.
     default void onReferences(List<Reference> references) {}
 
     /// One or two sentences, before the step acts.
@@ -78,10 +78,10 @@ public interface Audience {
     /// A command of the step has ended, also if it has failed.
     default void onOutput(CommandOutput output) {}
 
-    /// The lesson waits for this.
+    /// The lesson begins to wait. The text names the condition.
     default void onWait(String words) {}
 
-    /// A lesson that is measured has waited for this in vain, and goes on.
+    /// A wait of a measured lesson has timed out, and the lesson continues.
     default void onWaitMissed(String words) {}
 
     /// The next action needs time, but the user has paused it. The lesson continues when the user
@@ -112,7 +112,7 @@ public interface Audience {
 
     /// Some actions of the student's turn are done.
     ///
-    /// @param open the others, in the order of the turn; empty when the turn is over
+    /// @param open the remaining actions, in the order of the turn; empty when the turn is over
     default void onTurnProgress(List<Action> open) {}
 
     /// The state does not allow the lesson to continue. Waits until the user wants the lesson to
@@ -159,6 +159,7 @@ public interface Audience {
 
     default void onEnd(Outcome outcome) {}
 
-    /// A wait has run out. These are the findings about the things that it names, in English.
+    /// A wait has timed out. The lines are the findings about the subjects of its condition, in
+    /// English.
     default void onFindings(List<String> lines) {}
 }

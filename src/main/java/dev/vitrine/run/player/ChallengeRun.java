@@ -25,8 +25,8 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/// What only a challenge has: the student's changes before the test, and the wait until the test
-/// has settled. Only the player's thread may use it.
+/// Runs the parts of a lesson that only a challenge has: the student's changes before the test, and
+/// the wait until the test has settled. Only the player's thread may use it.
 final class ChallengeRun {
     private final Challenge challenge;
     private final TimingPreset timings;
@@ -40,7 +40,8 @@ final class ChallengeRun {
     /// The values during the test, by [ChangeableSetting#key].
     private Map<String, String> chosen = Map.of();
 
-    /// Producers that send by themselves. They stop while facts are checked.
+    /// The paused producers, which otherwise send by themselves. They are paused while facts are
+    /// checked.
     private List<String> stopped = List.of();
 
     ChallengeRun(
@@ -111,7 +112,7 @@ final class ChallengeRun {
         }
     }
 
-    /// `shop: acks, keys; orders: partitions`
+    /// Lists the changeable settings by owner: `shop: acks, keys; orders: partitions`
     private String names() {
         Map<String, List<String>> byOwner = new LinkedHashMap<>();
         for (ChangeableSetting each : challenge.mayChange()) {
@@ -124,13 +125,13 @@ final class ChallengeRun {
 
     // ---- the test ------------------------------------------------------------------------------
 
-    /// A step of the test. The clients that it starts keep what the student has changed.
+    /// Applies the student's settings to the clients that a step of the test starts.
     Step withChanges(Step step) {
         return step.withActions(
                 step.actions().stream().map(each -> settings.withChosen(each, chosen)).toList());
     }
 
-    /// Stops producers that send by themselves, and waits until nothing changes any more.
+    /// Pauses the producers that send by themselves, and waits until nothing changes any more.
     ///
     /// @throws LessonFailedException with one sentence if that takes too long
     void settle(Audience audience) throws InterruptedException {
@@ -155,7 +156,7 @@ final class ChallengeRun {
         }
     }
 
-    /// The facts are checked: producers that send by themselves continue.
+    /// Resumes the producers that `settle` has paused.
     void goOn() throws InterruptedException {
         for (String client : stopped) {
             runner.execute(new Action.ResumeClient(client), true);

@@ -47,7 +47,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 
-/// Observes the cluster of a lesson: computes conditions now, or waits until they are true. Only
+/// Observes the cluster of a lesson: evaluates conditions now, or waits until they are true. Only
 /// the player's thread may use it, and after the lesson the [TrialRun]. All time limits are in the
 /// cluster's time. If time is paused and there is no user to resume it, a wait ends, too.
 final class ClusterObserver implements AutoCloseable {
@@ -68,8 +68,8 @@ final class ClusterObserver implements AutoCloseable {
     /// new leader.
     private static final long READABLE_MS_MAX = 20_000;
 
-    /// How long a wait continues while time is paused and there is no user, by the wall clock.
-    /// Everything that was on its way has ended by then.
+    /// How long a wait continues while time is paused and there is no user, by the wall clock. All
+    /// requests in flight have ended by then.
     private static final long PAUSED_MS_MAX = 5_000;
 
     /// How long no event must come until a paused cluster counts as still, by the wall clock.
@@ -84,7 +84,8 @@ final class ClusterObserver implements AutoCloseable {
     private final HurriedWait hurried;
     private volatile boolean isHurrying;
 
-    /// Reads the second cluster, and says how that differs; both null for one cluster.
+    /// The observer of the second cluster, and the setting in which that cluster differs; both null
+    /// for one cluster.
     private final @Nullable ClusterObserver onRight;
 
     private final @Nullable SettingChange rightChange;
@@ -126,13 +127,14 @@ final class ClusterObserver implements AutoCloseable {
         this.audience = audience;
     }
 
-    /// From now on [#facts] looks at the goal, and knows [Puzzle#REACHED].
+    /// From now on [#facts] also checks the puzzle's goal, and defines [Puzzle#REACHED].
     GoalWatch watch(Puzzle wanted) {
         goal = new GoalWatch(wanted);
         return goal;
     }
 
-    /// A result that says only that the goal of a puzzle is not reached gets the goal's own values.
+    /// If a fact failed only because a puzzle's goal is not reached, replaces its values with those
+    /// of the goal.
     FactResult withGoal(FactResult result) {
         return goal == null ? result : goal.explain(result);
     }
@@ -154,19 +156,19 @@ final class ClusterObserver implements AutoCloseable {
         return feed.now();
     }
 
-    /// The same for a second cluster; empty for none.
+    /// The current state of the second cluster; an empty snapshot if there is none.
     Snapshot nowOnRight() {
         return onRight == null ? Snapshot.EMPTY : onRight.now();
     }
 
-    /// Whether these states have all that the ledgers know. A client reports its totals a little
-    /// later.
+    /// Whether the client totals in these snapshots have caught up with the ledgers. A client
+    /// reports its totals with a short delay.
     boolean isReported(Snapshot left, Snapshot right) {
         return left.clients().stream().allMatch(this::hasReported)
                 && (onRight == null || right.clients().stream().allMatch(onRight::hasReported));
     }
 
-    /// Whether each consumer that commits as soon as it has read has done so.
+    /// Whether all consumers that commit right after reading have committed their reads.
     boolean areReadsCommitted(Snapshot now) {
         for (Snapshot.GroupView group : now.groups()) {
             for (Snapshot.Lag lag : group.lags()) {
@@ -267,7 +269,8 @@ final class ClusterObserver implements AutoCloseable {
         }
     }
 
-    /// Unlike [#awaitMore] it sleeps through events: they come far more often than a student acts.
+    /// Waits for the student's turn. Unlike [#awaitMore], it does not wake up for events, which
+    /// come far more often than a student acts.
     ///
     /// @param turn ends the wait when it is done
     void awaitStudent(Future<?> turn, long msMax) throws InterruptedException {
@@ -278,7 +281,7 @@ final class ClusterObserver implements AutoCloseable {
         try {
             turn.get(msMax, TimeUnit.MILLISECONDS);
         } catch (TimeoutException | ExecutionException | CancellationException _) {
-            // The caller looks at the turn and at the cluster again.
+            // The caller checks the turn and the cluster again.
         }
     }
 
@@ -330,13 +333,15 @@ final class ClusterObserver implements AutoCloseable {
     }
 
     /// @param delivers see [dev.vitrine.lesson.Wait#delivers]
-    /// @throws LessonFailedException if the student's program cannot make it true any more
+    /// @throws LessonFailedException if the student's program cannot make the condition true any
+    ///   more
     ExpressionEvaluator awaitTrue(
             Expression condition, long withinMs, Preview preview, boolean delivers)
             throws InterruptedException {
         Deadline deadline = new Deadline(withinMs);
         while (true) {
-            // First, so that the condition knows of the trouble, too. It may allow for it.
+            // Read the trouble first, so that the condition sees it, too. The condition may allow
+            // for it.
             Optional<String> trouble = program == null ? Optional.empty() : program.trouble();
             Snapshot now = now();
             ExpressionEvaluator evaluator = facts(now);
@@ -368,14 +373,15 @@ final class ClusterObserver implements AutoCloseable {
                 try {
                     cluster.apply(new Fault.DeliverFrame(each.frame())).join();
                 } catch (ClusterException e) {
-                    // It has passed in the meantime, or its connection is closed.
+                    // The frame has passed in the meantime, or its connection is closed.
                 }
                 return;
             }
         }
     }
 
-    /// The state now. If a condition needs the logs, waits until they are readable.
+    /// An evaluator for the current state. If the condition needs the logs, waits until they are
+    /// readable.
     ExpressionEvaluator awaitReadable(Expression condition) throws InterruptedException {
         Deadline deadline = new Deadline(READABLE_MS_MAX);
         while (true) {
@@ -441,7 +447,8 @@ final class ClusterObserver implements AutoCloseable {
 
     // ---- what facts are computed from ----------------------------------------------------------
 
-    /// The state now. The logs are read at most once, when an expression needs them.
+    /// An evaluator for the current state. It reads the logs at most once, when an expression needs
+    /// them.
     ExpressionEvaluator facts() {
         return facts(now());
     }
@@ -467,7 +474,7 @@ final class ClusterObserver implements AutoCloseable {
                 program == null ? null : program.facts(now));
     }
 
-    /// The state now, without reading the logs. Only the ledger is used.
+    /// An evaluator for the current state that uses the ledger, and does not read the logs.
     ExpressionEvaluator factsWithoutLogs() {
         return factsWithoutLogs(named);
     }
@@ -478,7 +485,8 @@ final class ClusterObserver implements AutoCloseable {
                 : new ExpressionEvaluator(withoutLogs(names), onRight.withoutLogs(names));
     }
 
-    /// The same, with a copy of the names.
+    /// An evaluator that does not read the logs and has its own copy of the named values, so that
+    /// it can be used later.
     ExpressionEvaluator keptFacts() {
         return factsWithoutLogs(new TreeMap<>(named));
     }
@@ -496,13 +504,14 @@ final class ClusterObserver implements AutoCloseable {
         } catch (ClusterException | ExecutionException | TimeoutException e) {
             return OptionalLong.empty();
         } catch (InterruptedException e) {
-            // The next wait of the player ends the lesson.
+            // Keep the interrupt flag, so that the player's next wait ends the lesson.
             Thread.currentThread().interrupt();
             return OptionalLong.empty();
         }
     }
 
-    /// Lost records are known only after the logs were read.
+    /// Audits the logs of the partitions that have had a leader change. Lost records are known only
+    /// after the logs were read.
     void findLostRecords() {
         for (PartitionView each : now().partitionsOfUsers()) {
             TopicPartition id = each.id();

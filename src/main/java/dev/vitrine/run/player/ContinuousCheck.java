@@ -50,8 +50,8 @@ public final class ContinuousCheck implements Consumer<Snapshot> {
         check();
     }
 
-    /// What receives the states of a second cluster; always the same object. It must get its first
-    /// state before this check does.
+    /// The listener for the snapshots of a second cluster; always the same object. It must get its
+    /// first snapshot before this check does.
     synchronized Consumer<Snapshot> onRight(Ledger its) {
         if (rightListener == null) {
             rightListener = snapshot -> acceptRight(input(snapshot, its));

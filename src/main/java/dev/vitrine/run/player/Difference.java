@@ -9,19 +9,19 @@ import dev.vitrine.model.projection.snapshot.Subject;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Something that is not as the lesson's script has left it.
+/// A difference between the cluster and the state in which the lesson's script has left it.
 ///
 /// @param subject a node or a client, or the cluster for all links
-/// @param repairs the actions that restore it
+/// @param repairs the actions that restore the script's state
 record Difference(Kind kind, Subject subject, boolean isController, List<Action> repairs) {
     enum Kind {
         GONE(english("%s {2$is|are} not running, and this step needs {2$it|them}.")),
         PAUSED(english("%s {2$is|are} paused, and this step needs {2$it|them}.")),
         STOPPED_MESSAGES(english("Messages are stopped on their way, and this step needs them.")),
-        /// It runs, but the script has stopped it or has never started it.
+        /// The subject runs, but the script has stopped it or has never started it.
         UNEXPECTED(english("This step only works without %s."));
 
-        /// Its values are the names and how many they are.
+        /// A template whose arguments are the joined names and their count.
         private final String sentence;
 
         Kind(String sentence) {
@@ -29,7 +29,7 @@ record Difference(Kind kind, Subject subject, boolean isController, List<Action>
         }
     }
 
-    /// What is missing, with a sentence for each kind of difference.
+    /// Describes the differences, with one sentence for each kind.
     static String sentence(List<Difference> all) {
         List<String> sentences = new ArrayList<>();
         for (Kind kind : Kind.values()) {

@@ -13,11 +13,11 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
-/// Decides whether the goal of a puzzle has been reached. Then it stays so. Only the player's
-/// thread may use it.
+/// Decides whether the goal of a puzzle has been reached. A reached goal stays reached. Only the
+/// player's thread may use it.
 
 public final class GoalWatch {
-    /// The time between two looks, in the cluster's time. A look may read the logs.
+    /// The minimum time between two checks, in the cluster's time. A check may read the logs.
     private static final long LOOK_MS = 250;
 
     private final Puzzle.Goal goal;
@@ -30,7 +30,7 @@ public final class GoalWatch {
     private int ending = Puzzle.NO_ENDING;
     private String nearMiss = "";
 
-    /// The part of the goal that was not true at the last look, and its values.
+    /// The part of the goal that was not true at the last check, and its values.
     private Expression missing;
 
     private String found = "";
@@ -41,7 +41,9 @@ public final class GoalWatch {
         this.missing = goal.condition().expression();
     }
 
-    /// @param withNames computes expressions from the present state
+    /// Checks the goal, unless it is reached or the last check was too recent.
+    ///
+    /// @param withNames creates an evaluator for the present state with these named values
     void look(long nowMs, Function<Map<String, Value>, ExpressionEvaluator> withNames) {
         if (isReached || (hasNames && nowMs - lookedAtMs < LOOK_MS)) {
             return;
@@ -101,7 +103,8 @@ public final class GoalWatch {
                 : result;
     }
 
-    /// Why the present state does not count, in the puzzle's words; empty if it has none for that.
+    /// The puzzle's explanation of why the present state does not count; empty if the puzzle has
+    /// none for this state.
     public String nearMiss() {
         return nearMiss;
     }

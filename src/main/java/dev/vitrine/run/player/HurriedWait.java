@@ -79,7 +79,8 @@ final class HurriedWait {
         }
     }
 
-    /// Such a client has its own clock. It would miss its heartbeats.
+    /// Whether an external client is connected. Such a client has its own clock, and would miss its
+    /// heartbeats if time were skipped.
     private boolean hasOutsideClient() {
         return feed.now().clients().stream().anyMatch(client -> !client.inApp() && client.isHere());
     }

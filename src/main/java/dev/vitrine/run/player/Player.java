@@ -166,7 +166,7 @@ public final class Player implements AutoCloseable {
         return lesson;
     }
 
-    /// The user can act on it before, during and after the lesson.
+    /// The user can act on the run before, during and after the lesson.
     public LiveRun run() {
         return run;
     }
@@ -181,8 +181,8 @@ public final class Player implements AutoCloseable {
         return observer.now();
     }
 
-    /// Chooses the state for pictures until the lesson acts again. For the audience, on the
-    /// player's thread.
+    /// The object that chooses the snapshot for pictures, valid until the lesson acts again. For
+    /// the audience, on the player's thread.
     public StepEnd stepEnd() {
         if (stepEnd == null) {
             stepEnd = endOf(null, List.of());
@@ -194,8 +194,8 @@ public final class Player implements AutoCloseable {
         return new StepEnd(observer, cluster.clock().nowMs(), step, held, unshown::add);
     }
 
-    /// The facts with `now` that held, but no longer in the picture of their step. For the player's
-    /// thread.
+    /// The facts with `now` that held when they were checked, but no longer hold in the picture of
+    /// their step. For the player's thread.
     public List<Expectation> factsNotInPictures() {
         return List.copyOf(unshown);
     }
@@ -207,8 +207,8 @@ public final class Player implements AutoCloseable {
         waitMsMax = ms;
     }
 
-    /// Lets the time skip ahead while the lesson waits and nodes and clients are idle. At first it
-    /// does not. It has no effect while the time is slowed down, or an outside client is connected.
+    /// Lets the time skip ahead while the lesson waits and nodes and clients are idle. Off by
+    /// default. It has no effect while the time is slowed down, or an outside client is connected.
     public void setHurrying(boolean isHurrying) {
         observer.setHurrying(isHurrying);
     }
@@ -218,14 +218,14 @@ public final class Player implements AutoCloseable {
         triesControls = tries;
     }
 
-    /// Lets each step end with a search for lost records. Otherwise only a step that names them has
-    /// one.
+    /// Lets each step end with a search for lost records. By default only a step that refers to
+    /// lost records has this search.
     public void findLossesInEachStep() {
         findsLosses = true;
     }
 
     /// Plays the lesson for its measures. No time is skipped that would change a latency. The
-    /// lesson goes on after a wait that is over, and does not judge its questions.
+    /// lesson continues after a wait that has timed out, and does not judge its questions.
     public void startMeasuring() {
         observer.startMeasuring();
     }
@@ -235,13 +235,13 @@ public final class Player implements AutoCloseable {
         return observer.facts().value(measure.value().expression());
     }
 
-    /// Computes expressions with the present snapshot and names, also later. Only the ledger goes
-    /// on changing. For the audience, on the player's thread.
+    /// An evaluator that keeps the present snapshot and named values, for later use. Only its
+    /// ledger continues to change. For the audience, on the player's thread.
     public ExpressionEvaluator values() {
         return observer.keptFacts();
     }
 
-    /// Gives a test of an exercise the student's program.
+    /// Sets the student's program, for the test of an exercise.
     public void setProgram(TestedProgram program) {
         observer.setProgram(program);
         run.executor().setProgram(program::run);
@@ -257,7 +257,7 @@ public final class Player implements AutoCloseable {
     ///
     /// @throws InterruptedException when the thread is interrupted, which ends the lesson
     public Outcome play(Audience audience) throws InterruptedException {
-        // The controls need the state after the lesson, too.
+        // Close the observer at the end, unless the controls need it after the lesson.
         try (var _ = lesson.trial().hasControls() ? null : observer) {
             observer.setAudience(audience);
             return playAll(audience);
@@ -327,7 +327,7 @@ public final class Player implements AutoCloseable {
         var _ = observer.await(condition, withinMs);
     }
 
-    /// Waits until the cluster has reached the state of another one, or the time is over.
+    /// Waits until the cluster has reached the state of the given snapshot, or the time is over.
     ///
     /// @param withinMs the time limit, in the cluster's time
     /// @return the state at the end of the wait
@@ -467,7 +467,8 @@ public final class Player implements AutoCloseable {
                 audience.onVerdict(result);
             }
         }
-        // Otherwise the next record would come between the values of a text and its picture.
+        // Pause the clock, or the next record could arrive between the values of a text and its
+        // picture.
         boolean pauses = hasChangingValues(step, audience) && !cluster.clock().isPaused();
         try {
             if (pauses) {
@@ -483,8 +484,9 @@ public final class Player implements AutoCloseable {
         repairs.settle();
     }
 
-    /// Whether a text has values while a producer sends by itself. A step with `running` goes on
-    /// while a person reads it, so its values change anyway.
+    /// Whether the step's texts contain values while a producer sends by itself. False for a step
+    /// with `running` that a person reads: the cluster keeps running then, so the values change
+    /// anyway.
     private boolean hasChangingValues(Step step, Audience audience) {
         return !step.guidance().values().isEmpty()
                 && !run.workload().sendingProducers().isEmpty()

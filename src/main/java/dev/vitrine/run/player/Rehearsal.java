@@ -15,7 +15,7 @@ import java.util.function.Function;
 /// Plays lessons without a user, each on its own cluster and with hurried time. Several at the same
 /// time take little longer than one, because lessons mostly wait.
 public final class Rehearsal implements AutoCloseable {
-    /// The most lessons that can play at the same time.
+    /// The maximum number of lessons that play at the same time.
     public static final int AT_ONCE_MAX = 16;
 
     private final ExecutorService stages;
@@ -31,7 +31,7 @@ public final class Rehearsal implements AutoCloseable {
         return play(lesson, timings, player -> new Audience() {});
     }
 
-    /// Plays it for an audience.
+    /// Plays a lesson for the audience that the function creates from its player.
     public Future<Outcome> play(
             Lesson lesson, TimingPreset timings, Function<Player, Audience> audience) {
         return stages.submit(() -> {

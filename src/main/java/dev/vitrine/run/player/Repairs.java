@@ -23,9 +23,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Restores what a lesson needs and the user has changed, if the user agrees. So a lesson continues
-/// after everything that a user can do to its cluster. If it still does not work after several
-/// repairs, the lesson continues without the rest of the step.
+/// Restores the nodes, clients and links that a lesson needs and the user has changed, if the user
+/// agrees. So a lesson continues whatever a user does to its cluster. If a step still fails after
+/// several repairs, the lesson continues without the rest of the step.
 final class Repairs {
     /// A part of a lesson that can fail.
     @FunctionalInterface
@@ -33,16 +33,16 @@ final class Repairs {
         void run() throws InterruptedException;
     }
 
-    /// What follows when a part of a lesson has failed.
+    /// The decision after a part of a lesson has failed.
     enum Next {
         TRY_AGAIN,
         /// The lesson continues without this part.
         GO_ON,
-        /// Nobody is there who could decide.
+        /// The lesson ends, because there is no user who could decide.
         END
     }
 
-    /// How often a step tries again. A user may have made its condition impossible.
+    /// The maximum number of retries of a step. A user may have made its condition impossible.
     private static final int OFFERS_MAX = 2;
 
     private final Cluster cluster;
@@ -75,7 +75,7 @@ final class Repairs {
         this.actionLog = actionLog;
     }
 
-    /// A step is over, and the next one relies on the present state.
+    /// Ends a step: keeps the present state, on which the next step relies, and resets the retries.
     void settle() {
         settled = observer.now();
         offers = 0;
@@ -87,9 +87,9 @@ final class Repairs {
         return hasGivenUp;
     }
 
-    /// This step does not show what it was written for, so it gets no verdict.
+    /// Gives up on this step: it does not show what it was written for, so it gets no verdict.
     ///
-    /// @param why what the student reads in place of its explanation
+    /// @param why the text that the student reads in place of the step's explanation
     void giveUp(String why) {
         hasGivenUp = true;
         whyGivenUp = why;
@@ -99,10 +99,10 @@ final class Repairs {
         return whyGivenUp;
     }
 
-    /// Offers to restore what does not run, although the script has it running, and to stop what
-    /// runs again, although the script has stopped it.
+    /// Offers to restore the subjects that should run according to the script but do not. It also
+    /// offers to stop the subjects that run again although the script has stopped them.
     ///
-    /// @param touched what the next step changes anyway
+    /// @param touched the subjects that the next step changes anyway, which are left out
     void beforeStep(Set<Subject> touched, Audience audience) throws InterruptedException {
         for (int i = 0; i <= OFFERS_MAX; i++) {
             List<Difference> missing =
@@ -117,10 +117,10 @@ final class Repairs {
         }
     }
 
-    /// Runs a part of the lesson. When it fails, offers to restore what is different, and tries
-    /// again. Leaves the part out if that does not help.
+    /// Runs a part of the lesson. When the part fails, offers to repair the differences from the
+    /// script, and tries again. Leaves the part out if that does not help.
     ///
-    /// @param failure what has not worked, as a sentence
+    /// @param failure a sentence that describes the failure
     void untilDone(Part part, String failure, Audience audience) throws InterruptedException {
         while (true) {
             try {
@@ -145,9 +145,9 @@ final class Repairs {
         }
     }
 
-    /// Offers to restore everything that is different, or to try again.
+    /// Offers to repair all differences from the script, or to try again.
     ///
-    /// @param failure what has not happened, as a sentence
+    /// @param failure a sentence that describes the failure
     Next afterFailure(String failure, Audience audience) throws InterruptedException {
         if (offers == OFFERS_MAX) {
             giveUp(
@@ -181,7 +181,7 @@ final class Repairs {
             if (Thread.currentThread().isInterrupted()) {
                 throw e;
             }
-            // What is still missing is offered again.
+            // The remaining differences are offered again.
         }
         if (!repairs.isEmpty()) {
             audience.onWait(say("all replicas to be in sync again"));
@@ -190,8 +190,8 @@ final class Repairs {
         return true;
     }
 
-    /// Whether there is an active controller, all replicas on running brokers are in sync that were
-    /// before, and groups have their members.
+    /// Whether the cluster has recovered its state after the last step: the active controller, the
+    /// in-sync replicas on running brokers, and the members of stable groups.
     private boolean isSettled(Snapshot now) {
         if (settled.controller().isKnown() && !now.controller().isKnown()) {
             return false;

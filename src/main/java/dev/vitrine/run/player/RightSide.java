@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// The second cluster of a lesson with [SideBySide]. It gets the actions of the player's run, and
-/// ends with it.
+/// Runs the second cluster of a lesson with [SideBySide]. This cluster gets the same actions as the
+/// player's run, and ends with that run.
 public final class RightSide {
     private final SideBySide sides;
     private final LiveRun run;
@@ -23,10 +23,10 @@ public final class RightSide {
     private final SnapshotFeed leftFeed;
     private final ActionLog log;
 
-    /// The actions before the first step; null until they are done.
+    /// The set-up actions, which ran before the first step; null until they are done.
     private volatile @Nullable List<ActionLog.Done> setUp;
 
-    /// Starts the cluster. If that fails, it closes the left run.
+    /// Starts the right cluster. Closes the left run if the start fails.
     RightSide(Lesson lesson, SideBySide sides, LiveRun left, SnapshotFeed leftFeed, EventHub hub) {
         this.sides = sides;
         this.leftFeed = leftFeed;
@@ -57,18 +57,18 @@ public final class RightSide {
         return run;
     }
 
-    /// Has all events of the right cluster.
+    /// The feed that receives all events of the right cluster.
     public SnapshotFeed feed() {
         return feed;
     }
 
-    /// Passes on each state of the two clusters, on two threads.
+    /// Registers a snapshot listener for each cluster. The two listeners run on different threads.
     public void follow(Consumer<Snapshot> onLeft, Consumer<Snapshot> onRight) {
         leftFeed.add(onLeft);
         feed.add(onRight);
     }
 
-    /// Both clusters have their topics and clients.
+    /// Marks the end of the set-up. Call when both clusters have their topics and clients.
     void setReady() {
         setUp = log.newest();
     }

@@ -24,12 +24,13 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// Knows what runs by the lesson's script, and finds what the user has changed since.
+/// Tracks which nodes and clients should run according to the lesson's script, and finds the user's
+/// deviations from that state.
 final class ScriptedState {
     private final Cluster cluster;
     private final Workload workload;
 
-    /// The ids of the script's nodes: 1 to this number. The user may have added others.
+    /// The script's nodes have the ids 1 to this number. The user may have added more nodes.
     private int nodes;
 
     /// The last fault or repair of each node's process.
@@ -50,7 +51,7 @@ final class ScriptedState {
         this.nodes = cluster.nodeIds().size();
     }
 
-    /// The script has done this, or found it done.
+    /// Updates the expected state with an action that the script has run, or found already done.
     void add(Action action) {
         switch (action) {
             case Action.Break(FaultTemplate template) -> add(template.fault());
@@ -106,7 +107,8 @@ final class ScriptedState {
         return clients.containsKey(client);
     }
 
-    /// What the script has running, and what does not run now.
+    /// Finds the nodes and clients that should run but are gone or paused, and the faults of the
+    /// user that block messages.
     List<Difference> missing(Snapshot now) {
         List<Difference> all = new ArrayList<>();
         for (NodeStatus node : cluster.nodes()) {
@@ -161,7 +163,8 @@ final class ScriptedState {
         return client != null && !client.exception().isEmpty();
     }
 
-    /// Slow links and disks are no obstacle.
+    /// Adds one difference for all link faults that block messages and are not in the script. Slow
+    /// links and disks do not count.
     private void addStoppedMessages(List<Difference> all) {
         List<Action> repairs = new ArrayList<>();
         for (Fault fault : cluster.faults()) {
@@ -180,7 +183,7 @@ final class ScriptedState {
         }
     }
 
-    /// What runs now, although the script has stopped it.
+    /// Finds the nodes and clients that run although the script has stopped them.
     List<Difference> restarted() {
         List<Difference> all = new ArrayList<>();
         for (NodeStatus node : cluster.nodes()) {
@@ -197,7 +200,7 @@ final class ScriptedState {
         return all;
     }
 
-    /// The clients that the script has never started.
+    /// Finds the running clients that the script has never started.
     List<Difference> added() {
         return workload.clients().stream()
                 .filter(client -> !clients.containsKey(client) && !stopped.contains(client))

@@ -11,8 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// Applies all events on its own thread, from before the cluster starts. So the present state is
-/// always known, and conditions with `always` and `never` are checked after every event.
+/// Projects a cluster's events into snapshots on its own thread. It subscribes before the cluster
+/// starts, so the present state is always known. Listeners can check conditions with `always` and
+/// `never` after every event.
 public final class SnapshotFeed implements AutoCloseable {
     /// The most events that can wait in the subscription.
     static final int EVENTS_MAX = 65_536;
@@ -77,7 +78,7 @@ public final class SnapshotFeed implements AutoCloseable {
                 || event instanceof Event.ClientThrottled;
     }
 
-    /// The state after all events before the call.
+    /// Returns a snapshot that includes all events emitted before this call.
     ///
     /// @throws LessonFailedException if too many events came at once and some were lost
     public Snapshot now() {
@@ -90,7 +91,7 @@ public final class SnapshotFeed implements AutoCloseable {
         }
     }
 
-    /// The number of events before the call.
+    /// The number of events emitted before this call.
     long eventCount() {
         synchronized (lock) {
             drain();
@@ -98,7 +99,7 @@ public final class SnapshotFeed implements AutoCloseable {
         }
     }
 
-    /// See [UncausedFailures].
+    /// The failures that [UncausedFailures] has found so far, one sentence each.
     List<String> uncausedFailures() {
         synchronized (lock) {
             drain();
@@ -114,7 +115,8 @@ public final class SnapshotFeed implements AutoCloseable {
         }
     }
 
-    /// Passes the present state and every later one to a listener, which must be fast.
+    /// Registers a listener, and calls it with the present snapshot and every later one. The
+    /// listener must be fast.
     public void add(Consumer<Snapshot> listener) {
         synchronized (lock) {
             drain();
@@ -123,7 +125,7 @@ public final class SnapshotFeed implements AutoCloseable {
         }
     }
 
-    /// Removes a listener. It has seen all events before the call.
+    /// Removes a listener, after a last call with the present snapshot.
     void remove(Consumer<Snapshot> listener) {
         synchronized (lock) {
             drain();

@@ -33,8 +33,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/// Compares two states of a cluster: as facts that a lesson can wait for, and as sentences about
-/// the differences.
+/// Compares two snapshots of a cluster. The result is either facts that a lesson can wait for, or
+/// sentences about the differences.
 public final class StateComparison {
     private static final String TEXT = "The cluster is in the state that was recorded.";
 
@@ -42,13 +42,13 @@ public final class StateComparison {
 
     // ---- facts ---------------------------------------------------------------------------------
 
-    /// The conditions under which a state is like an earlier one: which nodes run and lead, which
-    /// replicas are in sync, and how far logs, producers and consumers are. This is one fact, or
-    /// several if one would be too long for a lesson file.
+    /// Builds the facts that hold when a cluster matches a recorded snapshot: which nodes run and
+    /// lead, which replicas are in sync, and how far logs, producers and consumers are. Returns one
+    /// fact, or several if one would be too long for a lesson file.
     ///
-    /// @param step the step of the facts: `1.3`
-    /// @param isHolding whether frames are held; then it is chance how much consumers had read
-    ///   before
+    /// @param step the step number that begins the ids of the facts: `1.3`
+    /// @param isHolding whether frames are held; then the consumers' progress is random, and is not
+    ///   compared
     /// @param withinMs the time limit of each fact
     public static List<Expectation> facts(
             String step, Snapshot then, boolean isHolding, long withinMs) {
@@ -79,7 +79,7 @@ public final class StateComparison {
     private static List<Expression> conditions(Snapshot then, boolean isHolding) {
         List<Expression> all = new ArrayList<>();
         then.nodes().forEach(node -> all.add(upOrDown(node)));
-        // The records of outside clients do not exist this time, so nobody can read them.
+        // A replay lacks the records of outside clients, so nobody can read them.
         Set<String> fromOutside = topicsFromOutside(then);
         for (PartitionView view : then.partitionsOfUsers()) {
             all.add(equal(ofPartition(Function.LEADER, view.id()), view.leader()));
@@ -126,13 +126,14 @@ public final class StateComparison {
         return node.isUp() ? up : new Expression.Not(up);
     }
 
-    /// Whether a fault holds frames. Their number depends on repeated requests. While time is
-    /// paused, all frames wait.
+    /// Whether a fault holds at least one frame. The exact number depends on retries, so it is not
+    /// compared. False while time is paused, because then all frames wait.
     public static boolean holdsFrames(Snapshot snapshot) {
         return snapshot.traffic().held() > 0 && !snapshot.traffic().paused();
     }
 
-    /// The log of a node that is down may have a record more or less.
+    /// Only the logs of running nodes are compared: the log of a node that is down may differ by a
+    /// record.
     private static boolean isUp(Snapshot snapshot, int node) {
         NodeView view = snapshot.node(node);
         return view != null && view.isUp();

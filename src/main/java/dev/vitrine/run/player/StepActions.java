@@ -22,8 +22,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-/// Runs the actions of a step. In the student's turn the student does them, and the lesson does
-/// what is left.
+/// Runs the actions of a step. In the student's turn, it waits for the student and then runs the
+/// remaining actions.
 final class StepActions {
     /// How often the student's turn is checked.
     private static final long TURN_POLL_MS = 50;
@@ -64,9 +64,11 @@ final class StepActions {
         }
     }
 
-    /// Offers to restore what the step needs, except what it changes anyway. A step with only texts
-    /// needs nothing. A step that names values compares them with those after its actions, so an
-    /// early action must happen again.
+    /// Offers to restore the nodes, clients and links that the step needs, except those that its
+    /// actions change anyway. A step with only texts needs no repair.
+    ///
+    /// A step with `let` values gets every repair: it compares the values before and after its
+    /// actions, so an action that the user did early must happen again.
     void repairBefore(Step step, Audience audience) throws InterruptedException {
         if (!step.actions().isEmpty()
                 || !step.waits().isEmpty()
@@ -89,7 +91,8 @@ final class StepActions {
         repairs.beforeStep(touched, audience);
     }
 
-    /// A repair of links may end what the user has done to them.
+    /// The subjects that a fault changes. A repair of links counts for the whole cluster, because
+    /// it may end the user's link faults.
     private static List<Subject> subjects(Fault fault) {
         return switch (fault) {
             case Fault.OfNode ofNode -> List.of(new Subject.OfNode(ofNode.node()));
@@ -98,7 +101,8 @@ final class StepActions {
         };
     }
 
-    /// Waits until the student has read the step, if nothing else waits for the student.
+    /// Waits until the student has read the step, unless a question or the student's turn waits for
+    /// the student anyway.
     void awaitReader(Step step, Audience audience) throws InterruptedException {
         boolean shows =
                 !step.actions().isEmpty()
@@ -157,7 +161,7 @@ final class StepActions {
         StudentTurn turn = new StudentTurn(actions, effects, cluster, workload.ledger(), actionLog);
         List<Action> open = turn.open(observer.now());
         if (turn.isOver(open, observer.now())) {
-            // The student has done it before. Without a pause the text could not be read.
+            // The student did the actions before the turn. Pause, so that the text can be read.
             awaitShow(audience);
         } else {
             await(turn, open, step.guidance(), audience);
@@ -165,7 +169,7 @@ final class StepActions {
             actionLog.add(new ActionLog.Shown(cluster.clock().nowMs()));
         }
         if (isOver(step.guidance())) {
-            // Whatever the student has done instead is part of the lesson now.
+            // The student's own actions replace the step's actions in the script.
             turn.since().forEach(script::add);
             return List.of();
         }

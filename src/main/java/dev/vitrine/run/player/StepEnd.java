@@ -12,18 +12,19 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 
-/// The time from the end of a step until the lesson acts again. The cluster goes on meanwhile, so
-/// this class chooses the state that pictures of the step show. For the player's thread.
+/// Chooses the snapshot that pictures of a finished step show. The cluster keeps running between
+/// the end of a step and the lesson's next action. Only the player's thread uses this class.
 ///
-/// 1. It is the present state, as long as the step's facts, its right answer and the values in its
-///    explanation are unchanged.
-/// 2. After that it is the state at the end of the step.
+/// 1. Pictures show the present state, as long as the step's facts, its right answer and the values
+///    in its explanation are unchanged.
+/// 2. After that they show the state at the end of the step.
 public final class StepEnd {
-    /// @param right the state of a second cluster; empty for none
-    /// @param isPast whether the cluster has gone on since
+    /// @param right the snapshot of the second cluster; empty if there is none
+    /// @param isPast whether these are kept snapshots, because the cluster has changed since
     public record Moment(Snapshot left, Snapshot right, boolean isPast) {}
 
-    /// What a step says about the cluster.
+    /// The statements of a step about the cluster: the facts that hold, the right answer and the
+    /// explanation.
     private record Claims(List<Expectation> facts, OptionalLong answer, String explanation) {}
 
     private final ClusterObserver observer;
@@ -35,17 +36,19 @@ public final class StepEnd {
     private final List<Expectation> held;
     private final Consumer<Expectation> unshown;
 
-    /// Null until a picture is wanted.
+    /// Null until the first picture is requested.
     private @Nullable Claims claims;
 
     /// The state at the end of the step.
     private Moment kept;
 
-    /// Whether that state has all that the clients had done by then.
+    /// Whether the kept snapshots include the clients' latest totals. Clients report their totals
+    /// with a delay.
     private boolean isReported;
 
     /// @param held the facts of the step that held
-    /// @param unshown gets each fact with `now` that is already false when a picture is wanted
+    /// @param unshown callback for each fact with `now` that is already false when the first
+    ///   picture is requested
     StepEnd(
             ClusterObserver observer,
             long atMs,
@@ -65,12 +68,13 @@ public final class StepEnd {
         return atMs;
     }
 
-    /// Whether a [#moment] has had all that the clients had done by then.
+    /// Whether a [#moment] has included the clients' latest totals, which arrive with a delay.
     public boolean isReported() {
         return step == null || isReported;
     }
 
-    /// The state for a picture.
+    /// Returns the snapshots for a picture: the present ones, or the kept ones once the step's
+    /// statements have changed.
     public Moment moment() {
         if (step == null) {
             return present();
@@ -108,7 +112,7 @@ public final class StepEnd {
                 step.withValues(state).explanation());
     }
 
-    /// Empty if there is no question, or no right answer.
+    /// The right answer in this state; empty if there is no question, or no right answer.
     private static OptionalLong answer(@Nullable Question question, ExpressionEvaluator state) {
         try {
             return question == null

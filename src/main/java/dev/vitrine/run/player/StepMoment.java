@@ -7,18 +7,21 @@ import dev.vitrine.lesson.Sign;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// How far a step has come. This decides which signs of its explanation are on the stage.
+/// The progress of a step, which decides which signs of its explanation are on the stage.
 enum StepMoment {
     /// The student predicts the result. A sign that only the explanation names could give it away.
     PREDICTING,
-    /// Most signs are there, so that the student sees them change. A frame at records would be
-    /// early.
+    /// The actions run. Most signs are shown, so that the student sees them change. Pins and frames
+    /// around records are still hidden.
     ACTING,
-    /// The step has ended without facts that hold, which a pin needs.
+    /// The step has ended, but not all of its facts hold. Pins are hidden, because they need true
+    /// facts.
     UNPROVEN,
     PROVEN;
 
-    /// Each text has the values of the moment at which the student gets it.
+    /// The references to show at this moment. Those of the explanation come from `ended`, the
+    /// others from `begun`, so each text has the values of the moment at which the student reads
+    /// it.
     List<Reference> references(Step begun, Step ended) {
         return Stream.concat(
                         begun.guidance().references().stream()
@@ -29,7 +32,8 @@ enum StepMoment {
                 .toList();
     }
 
-    /// The things of a withheld sign stay on the stage, so that they keep their sizes and places.
+    /// Filters one reference of the explanation. During a prediction, the subjects of a hidden sign
+    /// can stay on the stage without it, so that they keep their sizes and positions.
     private Stream<Reference> shown(Reference result, Step begun) {
         Sign sign = result.sign();
         if (sign == null || shows(sign)) {

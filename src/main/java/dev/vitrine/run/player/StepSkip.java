@@ -23,10 +23,10 @@ public final class StepSkip extends ForwardingAudience {
     private final Runnable arrived;
     private Audience listener = new Nobody();
 
-    /// The chapter that is being played.
+    /// The number of the chapter that is being played, from 1.
     private int current;
 
-    /// The step that is being played.
+    /// The number of the step that is being played, from 1 in each chapter.
     private int currentStep;
 
     /// @param chapter the chapter of the first step for the user, from 1
@@ -57,7 +57,7 @@ public final class StepSkip extends ForwardingAudience {
         user.onReady();
     }
 
-    /// The user sees all chapters begin, as a sign of progress.
+    /// Forwards every chapter to the user, also a skipped one, to show progress.
     @Override
     public void onChapter(int number, Chapter content) {
         current = number;
@@ -88,7 +88,7 @@ public final class StepSkip extends ForwardingAudience {
         user.onStandstill();
     }
 
-    /// The user may have changed the cluster in the meantime.
+    /// Asks the user even during the skip, because the user may have changed the cluster.
     @Override
     public boolean awaitRepair(String missing, List<Action> repairs) throws InterruptedException {
         return user.awaitRepair(missing, repairs);
@@ -105,7 +105,7 @@ public final class StepSkip extends ForwardingAudience {
         user.onEnd(outcome);
     }
 
-    /// Hears the skipped steps, and passes on only their right answers.
+    /// The audience of the skipped steps. It forwards only their right answers to the user.
     private final class Nobody implements Audience {
         private Consumer<AnswerResult> verdicts = _ -> {};
 

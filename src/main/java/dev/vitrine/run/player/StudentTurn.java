@@ -19,11 +19,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Follows which actions of the student's turn have taken effect. An action stays done, even if the
+/// Tracks which actions of the student's turn have taken effect. An action stays done, even if the
 /// student undoes it later.
 ///
-/// Actions on the same thing must happen in order: after `kill 2` and `restart 2` broker 2 runs, as
-/// before.
+/// Actions on the same subject must happen in order. Otherwise `restart 2` after `kill 2` would
+/// count as done from the start, because broker 2 runs.
 final class StudentTurn {
     private final List<Action> actions;
     private final ActionEffects effects;
@@ -31,16 +31,16 @@ final class StudentTurn {
     private final Ledger ledger;
     private final ActionLog actionLog;
 
-    /// The number of records that each producer had sent before.
+    /// The number of records that each producer had sent before the turn.
     private final Map<String, Long> sentBefore = new HashMap<>();
 
     private final int nodesBefore;
     private final int actionsBefore;
 
-    /// The places of the actions that are done.
+    /// The indexes of the actions that are done.
     private final Set<Integer> done = new HashSet<>();
 
-    /// @param actions name their brokers by their ids
+    /// @param actions resolved actions, which name brokers by id
     StudentTurn(
             List<Action> actions,
             ActionEffects effects,
@@ -62,7 +62,7 @@ final class StudentTurn {
         this.actionsBefore = actionLog.actionsUntil(Long.MAX_VALUE).size();
     }
 
-    /// The actions that are not done yet, in order.
+    /// Marks the actions that have taken effect as done, and returns the others in order.
     List<Action> open(Snapshot now) {
         List<Action> open = new ArrayList<>();
         Set<Subject> waiting = new HashSet<>();
@@ -80,7 +80,8 @@ final class StudentTurn {
         return open;
     }
 
-    /// Whether the lesson should continue: the student has done everything that the state shows.
+    /// Whether the student has done all actions whose effect can be observed. If no action has such
+    /// an effect, all actions must be done.
     boolean isOver(List<Action> open, Snapshot now) {
         boolean isShown = actions.stream().anyMatch(action -> isVisible(action, now));
         return isShown ? open.stream().noneMatch(action -> isVisible(action, now)) : open.isEmpty();
@@ -142,8 +143,8 @@ final class StudentTurn {
         return false;
     }
 
-    /// Where the student began an action of the turn; -1 for nowhere. A turn may have an action
-    /// twice, and the student may send its records in several parts.
+    /// Returns the index in `log` at which the student began the turn's action number `place`, or
+    /// -1. A turn may have an action twice, and the student may send its records in several parts.
     private int placeIn(List<Action> log, int place) {
         Action wanted = actions.get(place);
         long before =
@@ -157,8 +158,8 @@ final class StudentTurn {
         return -1;
     }
 
-    /// How much of a wanted action another one does: its records for the same producer, else 1 or
-    /// 0.
+    /// How much an action contributes to the wanted action. For two sends of the same producer,
+    /// this is the number of records. Otherwise it is 1 for an equal action, else 0.
     private static long share(Action action, Action wanted) {
         if (action instanceof Action.Send send && wanted instanceof Action.Send other) {
             return send.producer().equals(other.producer()) ? send.records() : 0;
@@ -171,14 +172,15 @@ final class StudentTurn {
         return done.stream().sorted().map(actions::get).toList();
     }
 
-    /// The actions since the beginning of the turn.
+    /// All logged actions since the turn began.
     Stream<Action> since() {
         return actionLog.actionsUntil(Long.MAX_VALUE).stream()
                 .skip(actionsBefore)
                 .map(ActionLog.Done::action);
     }
 
-    /// A tombstone is a record, too.
+    /// The action as a send; empty if it is none. Deleting a key counts as sending one record, the
+    /// tombstone.
     private static Optional<Action.Send> sending(Action action) {
         if (action instanceof Action.DeleteKey(String producer, String key)) {
             return Optional.of(new Action.Send(producer, 1, LessonProducer.AS_PLANNED, key, ""));
@@ -186,7 +188,7 @@ final class StudentTurn {
         return action instanceof Action.Send send ? Optional.of(send) : Optional.empty();
     }
 
-    /// What an action changes; empty if it can't contradict another action.
+    /// The subject that an action changes; empty if the action cannot contradict another one.
     static Optional<Subject> subject(Action action) {
         return switch (action) {
             case Action.Break(var template) ->

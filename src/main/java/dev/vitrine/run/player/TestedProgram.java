@@ -6,16 +6,17 @@ import dev.vitrine.model.projection.snapshot.Snapshot;
 
 import java.util.Optional;
 
-/// The student's program, as the [Player] of a test sees it. Only the player's thread calls.
+/// The interface through which the [Player] of a test controls the student's program. Only the
+/// player's thread calls it.
 public interface TestedProgram {
     /// Returns when the action has taken effect.
     ///
     /// @throws dev.vitrine.cluster.live.ClusterException with one sentence if it is not possible
     void run(Action.OfProgram action);
 
-    /// What conditions know of the program, when the cluster is in this state.
+    /// The program's values that conditions can use, for this snapshot of the cluster.
     ProgramFacts facts(Snapshot now);
 
-    /// Why it makes no sense to wait any longer, for example because the program has crashed.
+    /// The reason to stop waiting, such as a crash of the program; empty if there is none.
     Optional<String> trouble();
 }

@@ -4,13 +4,13 @@ import dev.vitrine.lesson.Action;
 
 import java.util.List;
 
-/// Which actions of a turn must wait for earlier ones. Actions of one kind that follow each other
-/// can be done in any order: two kills, or two consumers that start. Otherwise the order changes
-/// what happens: records that are sent before a kill say nothing about the cluster after it.
+/// Decides which actions of a turn must wait for earlier ones. Consecutive actions of one kind can
+/// be done in any order: two kills, or two consumers that start. Otherwise the order changes the
+/// result: records that are sent before a kill say nothing about the cluster after it.
 final class TurnOrder {
     private TurnOrder() {}
 
-    /// Whether the action at a place must wait for the one at an earlier place.
+    /// Whether the action at index `later` must wait for the action at index `earlier`.
     static boolean mustFollow(List<Action> actions, int earlier, int later) {
         return actions.subList(earlier + 1, later + 1).stream()
                 .anyMatch(each -> !kind(each).equals(kind(actions.get(earlier))));
@@ -28,7 +28,7 @@ final class TurnOrder {
     private static Object kind(Action action) {
         return switch (action) {
             case Action.Break(var template) -> template.fault().getClass();
-            // The order of two producers is the order in the log.
+            // The order in which two producers send decides the order of their records in the log.
             case Action.Send send -> List.of(Action.Send.class, send.producer());
             case Action.Transact call -> call;
             // Members of a share group get records in the order in which they ask.

@@ -44,7 +44,7 @@ final class UncausedFailures implements Consumer<Event> {
     private boolean hasHadLeader;
     private final List<String> found = new ArrayList<>();
 
-    /// Whether something is out of order now, and when that ended last.
+    /// Tracks whether a fault is in effect, and when that last changed.
     private static final class Trouble {
         private boolean lasts;
         private long changedMs = Long.MIN_VALUE;
@@ -59,7 +59,7 @@ final class UncausedFailures implements Consumer<Event> {
         }
     }
 
-    /// One sentence for each, without a full stop.
+    /// One sentence for each uncaused failure, without a full stop.
     List<String> found() {
         return List.copyOf(found);
     }

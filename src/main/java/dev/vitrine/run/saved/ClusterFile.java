@@ -31,7 +31,8 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipOutputStream;
 
-/// A cluster as one file: a ZIP archive with its plan first, and then its data folder.
+/// Saves a cluster as one file, and opens such files. The file is a ZIP archive with the plan
+/// first, and then the data folder.
 public final class ClusterFile {
     public static final String SUFFIX = ".vitrine-cluster";
 
@@ -42,8 +43,8 @@ public final class ClusterFile {
 
     static final String ROLES = "cluster.properties";
 
-    /// The names that Vitrine gives to files. No part ends with a dot, so none leads out of the
-    /// folder.
+    /// The paths that Vitrine gives to a cluster's files. No segment ends with a dot, so no path
+    /// leads out of the folder.
     private static final Pattern NAME =
             Pattern.compile("cluster\\.properties|node-\\d{1,2}(/[\\w.+-]*[\\w-]){0,5}");
 
@@ -52,8 +53,8 @@ public final class ClusterFile {
 
     private ClusterFile() {}
 
-    /// Saves a running cluster, which stands still meanwhile. A failure leaves an earlier file as
-    /// it is.
+    /// Saves a running cluster, which is paused meanwhile. A failure leaves an existing file
+    /// unchanged.
     ///
     /// @throws ClusterException with one sentence
     public static void save(Cluster cluster, ClusterPlan plan, Path to) {
@@ -83,7 +84,8 @@ public final class ClusterFile {
         }
     }
 
-    /// Leaves out what people and their systems have added, but never a log.
+    /// Selects the cluster's own files, without those that users or operating systems have added.
+    /// Throws if a log segment would be left out, or if the cluster is too large.
     private static List<Entry> dataIn(List<Entry> all) {
         List<Entry> data = new ArrayList<>();
         for (Entry each : all) {
@@ -116,8 +118,8 @@ public final class ClusterFile {
         }
     }
 
-    /// Whether the user means a saved cluster with this path. It may still be damaged. A recording,
-    /// and a course that has a cluster among its files, are none.
+    /// Whether the path looks like a saved cluster, which may still be damaged. False for a
+    /// recording, and for a course that has a cluster among its files.
     public static boolean isOne(Path path) {
         if (path.toString().toLowerCase(Locale.ROOT).endsWith(SUFFIX)) {
             return FileKind.of(path) != FileKind.GZIP;
@@ -132,17 +134,18 @@ public final class ClusterFile {
         }
     }
 
-    /// Checks all but the content of the logs.
+    /// Validates a saved cluster, except for the content of its logs, and returns its plan.
     ///
     /// @throws UserFacingException with one sentence
     public static ClusterPlan check(Path path) {
         return read(path, (plan, _) -> plan);
     }
 
-    /// Copies a saved cluster to those that are kept. A failure leaves nothing behind.
+    /// Copies a saved cluster into a new folder of the kept clusters. A failure leaves nothing
+    /// behind.
     ///
     /// @param path an archive, an unpacked folder, or the plan in that folder
-    /// @return its new folder
+    /// @return the new folder
     /// @throws UserFacingException with one sentence
     public static Path open(Path path, KeptClusters into) {
         return read(

@@ -17,12 +17,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// What a cluster of free play needs to start again, besides its data folder.
+/// The configuration and actions that a cluster of free play needs to start again, besides its data
+/// folder.
 ///
-/// @param brokers those that it began with; the data folder has those of today
-/// @param settings of all brokers, without passwords
-/// @param actions they start and pause Vitrine's clients, and give single brokers their settings
-/// @param isChanged whether the user has acted on it
+/// @param brokers the initial number of brokers; the data folder has the current brokers
+/// @param settings the settings of all brokers, without passwords
+/// @param actions the actions that start and pause Vitrine's clients, and configure single brokers
+/// @param isChanged whether the user has acted on the cluster
 public record ClusterPlan(
         int brokers,
         int controllers,
@@ -48,7 +49,7 @@ public record ClusterPlan(
                 Event.LastRun.UNKNOWN);
     }
 
-    /// The cluster, without ports and without a folder.
+    /// The cluster's configuration, without ports and without a folder.
     public ClusterConfig config() {
         return LessonCluster.config(
                         new Topology(
@@ -64,7 +65,8 @@ public record ClusterPlan(
                 .pausingOnDisk();
     }
 
-    /// Faults end with the process, so a client that crashed starts again.
+    /// Returns the plan updated with an action. Faults end with the process, so a crashed client
+    /// stays in the plan and starts again.
     ///
     /// @param isOfUser false for an action of a starting point or a replay
     public ClusterPlan after(Action action, boolean isOfUser) {
@@ -83,7 +85,7 @@ public record ClusterPlan(
                                     ? new Action.StartProducer(set.in(plan))
                                     : each);
             case Action.Configure set when set.restartsBrokers() -> configure(set, next, all);
-            // The data folder has their effects, or these end with the process.
+            // The effects of these actions are in the data folder, or end with the process.
             case Action.Administrative _,
                     Action.Unawaited _,
                     Action.OfTable _,
@@ -133,7 +135,7 @@ public record ClusterPlan(
 
     private static void configure(
             Action.Configure set, List<Action> actions, Map<String, String> settings) {
-        // The ports may be others tomorrow.
+        // The ports may differ at the next start.
         if (set.setting().equals(BrokerSettings.ADVERTISED_LISTENERS.name())) {
             return;
         }
@@ -154,7 +156,8 @@ public record ClusterPlan(
                 brokers, controllers, racks, settings, timings, actions, true, ordinals, lastRun);
     }
 
-    /// With the places and colours, the leaders and the faults of a snapshot.
+    /// Returns the plan with a snapshot's ordinals, which decide positions and colours, and with
+    /// its leaders and faults.
     public ClusterPlan orderedAs(Snapshot now) {
         return new ClusterPlan(
                 brokers,

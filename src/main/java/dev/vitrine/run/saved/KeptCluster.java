@@ -20,13 +20,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// The folder of one cluster of free play, while a window has it. It holds the data folder and the
-/// plan.
+/// The folder of one cluster of free play, locked while a window uses it. It holds the data folder
+/// and the plan.
 public final class KeptCluster implements AutoCloseable {
     static final String DATA = "data";
     private static final Logger LOG = LoggerFactory.getLogger(KeptCluster.class);
 
-    /// A message with more partitions would cover the stage.
+    /// The maximum number of partition names in a message. A longer message would cover the stage.
     private static final int NAMED_MAX = 50;
 
     private final Path folder;
@@ -39,7 +39,9 @@ public final class KeptCluster implements AutoCloseable {
         this.lock = lock;
     }
 
-    /// @throws ClusterException with one sentence if another window has it
+    /// Locks the folder.
+    ///
+    /// @throws ClusterException with one sentence if another window has locked it
     public static KeptCluster take(Path folder) {
         try {
             return new KeptCluster(
@@ -98,7 +100,9 @@ public final class KeptCluster implements AutoCloseable {
         }
     }
 
-    /// @throws ClusterException with one sentence if that fails. Then the plan before stays
+    /// Writes the plan file. Does nothing once this object is closed.
+    ///
+    /// @throws ClusterException with one sentence if the write fails. The previous plan then stays
     public synchronized void store(ClusterPlan plan) {
         if (!isClosed) {
             try {
@@ -114,12 +118,13 @@ public final class KeptCluster implements AutoCloseable {
         return isWanted;
     }
 
-    /// Says whether [#close] keeps it.
+    /// Sets whether [#close] keeps the folder or deletes it.
     public synchronized void setWanted(boolean now) {
         isWanted = now;
     }
 
-    /// Call it after the cluster has ended.
+    /// Releases the lock, and deletes the folder unless it is wanted. Call after the cluster has
+    /// ended.
     @Override
     public synchronized void close() {
         if (isClosed) {

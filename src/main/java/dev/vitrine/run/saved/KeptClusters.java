@@ -26,27 +26,28 @@ import java.util.regex.Pattern;
 /// The clusters of free play that a user can continue, each in its own folder. Several windows
 /// share them. All methods use the disk.
 public record KeptClusters(Path root) {
-    /// From one of these limits on, a new cluster is not kept.
+    /// No new cluster is kept once this limit or the size limit below is reached.
     public static final int CLUSTERS_MAX = 20;
 
     public static final int GIGABYTES_MAX = 2;
 
     private static final String PREFIX = "cluster-";
 
-    /// Another window may be about to lock a younger folder.
+    /// The minimum age at which an unused folder is deleted. Another window may be about to lock a
+    /// younger folder.
     private static final Duration NEW = Duration.ofMinutes(1);
 
     private static final Pattern LOG_FOLDER = Pattern.compile("(?!__)(.+)-\\d+");
 
-    /// As in `data/node-1/orders-0`.
+    /// The depth of a partition's folder, as in `data/node-1/orders-0`.
     private static final int LOG_DEPTH = 3;
 
     /// @param usedAt when one of its files last changed
     public record Entry(
             Path folder, Instant usedAt, long bytes, List<String> topics, boolean isChanged) {}
 
-    /// Those that the user has changed come first, and among them the newest. It also deletes what
-    /// a killed window has left, if no work is in it.
+    /// Lists the kept clusters: those that the user has changed first, then the newest first. Also
+    /// deletes the folders without work that a killed window has left.
     public List<Entry> list() {
         List<Entry> all = new ArrayList<>();
         try (DirectoryStream<Path> folders = Files.newDirectoryStream(root, PREFIX + "*")) {
@@ -82,7 +83,7 @@ public record KeptClusters(Path root) {
         try {
             delete(folder);
         } catch (ClusterException _) {
-            // Its window deletes it.
+            // The window that has the folder open deletes it.
         }
     }
 
@@ -124,9 +125,10 @@ public record KeptClusters(Path root) {
                 isChanged(folder));
     }
 
-    /// An empty folder. It is deleted at its end, unless the caller says that it is wanted.
+    /// Creates and locks an empty folder. Closing deletes it, unless the caller marks it as wanted.
     ///
-    /// @throws ClusterException with one sentence if a limit is reached, or the disk refuses
+    /// @throws ClusterException with one sentence if a limit is reached, or the folder cannot be
+    ///   written
     public KeptCluster create() {
         List<Entry> all = list();
         if (all.size() >= CLUSTERS_MAX

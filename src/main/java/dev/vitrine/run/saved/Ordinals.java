@@ -6,19 +6,19 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// The numbers that give topics and groups their places and colours. The data folder does not have
-/// them: its groups come back in any order, and its deleted topics may not come back at all.
+/// The numbers that give topics and groups their positions and colours. The data folder does not
+/// store them: its groups are loaded in any order, and its deleted topics may not be loaded at all.
 ///
-/// @param topics by their ids
-/// @param groups by their names
+/// @param topics the ordinals by topic id
+/// @param groups the ordinals by group name
 public record Ordinals(Map<String, Integer> topics, Map<String, Integer> groups) {
     public static final Ordinals NONE = new Ordinals(Map.of(), Map.of());
 
-    /// With more topics or groups, those that are gone are forgotten.
+    /// From this number of known topics or groups on, the absent ones are forgotten.
     private static final int WITH_ABSENT_MAX = 100;
 
-    /// With those of a snapshot. The others stay, because a cluster that starts has not loaded all
-    /// of them.
+    /// Merges in the ordinals of a snapshot. The other ordinals stay, because a starting cluster
+    /// has not loaded all topics and groups.
     public Ordinals with(Snapshot now) {
         Map<String, Integer> ofTopics = new TreeMap<>();
         now.topics().forEach(topic -> ofTopics.put(topic.topicId(), topic.ordinal()));

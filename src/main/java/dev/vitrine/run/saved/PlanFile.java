@@ -35,7 +35,8 @@ final class PlanFile {
     static final int BYTES_MAX = 10_000_000;
     private static final int ORDINAL_MAX = 1_000_000;
 
-    /// So many fit into one line of a recording, also with the longest names.
+    /// The maximum number of leaders that are read. This many fit into one line of a recording,
+    /// even with the longest names.
     private static final int LEADERS_MAX = 3_000;
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -65,7 +66,7 @@ final class PlanFile {
         return JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(json);
     }
 
-    /// @param source what messages call the cluster
+    /// @param source the cluster's name in error messages
     /// @throws ClusterException with one sentence if the content is damaged or too new
     static ClusterPlan read(String source, InputStream in) throws IOException {
         try {
@@ -115,7 +116,8 @@ final class PlanFile {
                 lastRun(json.path("lastRun")));
     }
 
-    /// Older files have none. A wrong one is left out, because it only decides a colour.
+    /// Reads the ordinals, which older files lack. Skips an invalid ordinal, because it only
+    /// decides a colour.
     private static Map<String, Integer> ordinals(JsonNode json, String field) {
         Map<String, Integer> all = new TreeMap<>();
         json.path("ordinals")
@@ -128,7 +130,8 @@ final class PlanFile {
         return all;
     }
 
-    /// Older files have none. It only decides a sentence and the leaders.
+    /// Reads the state of the last run, which older files lack. It only decides a sentence and the
+    /// leaders, so it is not validated.
     private static Event.LastRun lastRun(JsonNode json) {
         Map<String, Integer> leaders = new TreeMap<>();
         json.path("leaders")

@@ -28,7 +28,8 @@ import java.util.zip.CheckedInputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 
-/// The files of a saved cluster, in an archive or in a folder. Their names begin beside the plan.
+/// The files of a saved cluster, in an archive or in a folder. Their names are relative to the
+/// folder of the plan.
 ///
 /// @param entries empty if there is no plan
 record SavedFiles(List<Entry> entries, Closeable source) implements Closeable {
@@ -86,8 +87,8 @@ record SavedFiles(List<Entry> entries, Closeable source) implements Closeable {
         return Optional.empty();
     }
 
-    /// The plan, the roles and the disks in a folder, sorted. The list ends just above
-    /// [ClusterFile#FILES_MAX].
+    /// Lists the plan file, the roles file and the nodes' files in a folder, sorted by name. Stops
+    /// one entry above [ClusterFile#FILES_MAX].
     static List<Entry> list(Path folder, FileVisitOption... options) throws IOException {
         List<Entry> found = new ArrayList<>();
         try (DirectoryStream<Path> tops =
@@ -159,7 +160,8 @@ record SavedFiles(List<Entry> entries, Closeable source) implements Closeable {
         source.close();
     }
 
-    /// Java's ZIP reader checks neither the size nor the checksum that an entry states.
+    /// Copies an entry, and verifies its stated size and checksum. Java's ZIP reader checks
+    /// neither.
     private static void copy(ZipArchive zip, ZipArchive.Packed file, OutputStream out)
             throws IOException {
         ZipEntry entry = file.entry();

@@ -19,7 +19,7 @@ public record StoredCluster(Path folder, String whyNotKept) {
         return new StoredCluster(folder, "");
     }
 
-    /// Copies a saved cluster to those that are kept, or else to a temporary folder.
+    /// Copies a saved cluster to the kept clusters, or to a temporary folder if that fails.
     ///
     /// @param path as for [ClusterFile#open]
     /// @param kept empty if the window stores nothing

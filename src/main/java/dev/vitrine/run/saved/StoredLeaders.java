@@ -12,18 +12,18 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 
-/// The leaders that a cluster had when its last run ended. Its brokers stop one after the other, so
-/// after the next start the last of them leads all partitions.
+/// Restores the leaders that a cluster had when its last run ended. Brokers stop one after the
+/// other, so without this the last of them would lead all partitions after the next start.
 ///
-/// @param byPartition by the name of the partition
+/// @param byPartition the leader's id by partition name
 public record StoredLeaders(Map<String, Integer> byPartition) {
     private static final Logger LOG = LoggerFactory.getLogger(StoredLeaders.class);
 
     /// How long a broker may need to get in sync, and to learn of a change.
     private static final Duration WAIT_MAX = Duration.ofSeconds(10);
 
-    /// Gives them their partitions back, in a cluster that is ready. If that fails, the cluster
-    /// works with other leaders, and the sentence below the stage counts them.
+    /// Moves the leadership back to the stored leaders. The cluster must be ready. If the move
+    /// fails, the cluster works with other leaders, and the sentence below the stage counts them.
     public void restoreIn(LiveRun run) throws InterruptedException {
         Cluster cluster = run.cluster();
         for (int node : cluster.nodeIds()) {

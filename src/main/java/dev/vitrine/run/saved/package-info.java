@@ -1,2 +1,3 @@
-/// Keeps the clusters of free play for another day, and packs one into a file.
+/// Stores the clusters of free play so that the user can continue them later, and saves a cluster
+/// as one file.
 package dev.vitrine.run.saved;

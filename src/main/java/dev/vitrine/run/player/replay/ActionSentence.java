@@ -10,20 +10,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Says what a step is going to do, in the language of the window.
+/// Builds the sentences that announce a step's actions, in the language of the window.
 public final class ActionSentence {
     private static final int SENTENCES_MAX = 2;
 
     private ActionSentence() {}
 
-    /// For actions that do not belong together; empty for none.
+    /// Describes independent actions, each with its own sentence. Returns an empty string for no
+    /// actions.
     public static String of(List<Action> actions, Snapshot then) {
         return joined(each(actions, then));
     }
 
-    /// For some actions of a session, with one sentence for each request of the user.
+    /// Describes a range of a session's actions, with one sentence for each request of the user.
     ///
-    /// @param to the index after the last of them
+    /// @param to the index after the last action of the range
     static String of(RecordedSession session, int from, int to) {
         List<String> sentences = new ArrayList<>();
         int first = from;
@@ -62,7 +63,8 @@ public final class ActionSentence {
                 .orElseGet(() -> each(main, before));
     }
 
-    /// Whether a client stops, starts or pauses only for the rest of the request.
+    /// Whether the action stops, starts or pauses a client only as a means for the request's other
+    /// actions, as in a restart.
     private static boolean isMeans(Action action, List<Action> request) {
         if (!(action instanceof Action.OfClient it)) {
             return false;

@@ -20,11 +20,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What two trial runs agree on about a step: its explanation and its facts.
+/// Builds a lesson step from a draft, with only the explanation and the facts that two trial runs
+/// agree on.
 ///
-/// @param at the number of the step in the runs, from 0
-/// @param wanted what free play had with this action or one next to it. There the user may have
-///   acted again before the outcome was complete
+/// @param at the index of the step in the runs, from 0
+/// @param wanted the outcomes of this step and its neighbours in free play. Neighbours count,
+///   because the user may have acted again before the outcome was complete
 /// @param isRepeatable whether no timeout has decided who leads so far
 record ConfirmedStep(
         DraftStep draft,
@@ -62,7 +63,7 @@ record ConfirmedStep(
                 sentences.filter(each -> !each.isEmpty()).collect(Collectors.joining(" ")));
     }
 
-    /// The worst harm and its cause come first.
+    /// Chooses the step's facts. The facts for the worst harm and its cause come first.
     private List<Expectation> facts(
             List<StepOutcome> outcomes, List<StepOutcome> others, Optional<StepRecovery> recovery) {
         List<Fact> alsoThere =
@@ -89,7 +90,8 @@ record ConfirmedStep(
                 .toList();
     }
 
-    /// How the cause leads to the harm, or else the news.
+    /// The confirmed sentences on how the cause leads to the harm. Falls back to the news if there
+    /// are none.
     private String secondLine(StepOutcome worst, List<StepOutcome> others) {
         List<Message> confirmed =
                 others.stream().flatMap(each -> sentences(each.trouble().secondLine())).toList();
@@ -101,7 +103,8 @@ record ConfirmedStep(
         return line.isEmpty() ? news() : line;
     }
 
-    /// A number that differs between two runs must not drop the sentences beside it.
+    /// Splits a message into its sentences, so that a number that differs between two runs drops
+    /// only its own sentence.
     private static Stream<Message> sentences(Message line) {
         return line.template().matches("%s( %s)*")
                         && line.values().stream().allMatch(Message.class::isInstance)
@@ -109,7 +112,7 @@ record ConfirmedStep(
                 : Stream.of(line).filter(each -> !each.isEmpty());
     }
 
-    /// What the action has changed for its subject.
+    /// The sentence on how the action has changed its subject; empty unless both runs agree.
     private Optional<String> purpose() {
         return Optional.ofNullable(draft.recorded().diagnostics().lastAction())
                 .filter(action -> one.purpose(at, action).equals(other.purpose(at, action)))
@@ -117,7 +120,8 @@ record ConfirmedStep(
                 .map(TextWithValues::escaped);
     }
 
-    /// What free play said comes first. Empty if the runs agree on nothing.
+    /// A news sentence that both runs confirm, preferably one that free play showed too. Empty if
+    /// the runs agree on none.
     private String news() {
         List<String> confirmed =
                 one.sentences(at).stream().filter(other.sentences(at)::contains).toList();
@@ -133,7 +137,7 @@ record ConfirmedStep(
                 .orElse(news);
     }
 
-    /// The name of the partition refers to its new leader.
+    /// Turns the first mention of the partition into a reference to the sign of its new leader.
     private static String withLeader(String text, TopicPartition id) {
         return text.replaceFirst(
                 "\\b" + Pattern.quote(id.toString()) + "\\b",

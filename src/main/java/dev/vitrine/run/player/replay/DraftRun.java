@@ -85,7 +85,8 @@ final class DraftRun implements Audience {
         states.add(snapshot);
     }
 
-    /// Timeouts decide who leads when a majority comes back, or when only some links or disks fail.
+    /// Whether timeouts may decide the leaders. That happens when a lost majority comes back, or
+    /// when only some links or disks fail.
     private boolean hasRace(Snapshot now) {
         return !now.controller().isKnown()
                 || Majority.of(now).isLost()
@@ -107,12 +108,12 @@ final class DraftRun implements Audience {
         return broken;
     }
 
-    /// -1 if the cluster did not get ready.
+    /// The number of steps that have ended; -1 if the cluster did not get ready.
     int endedSteps() {
         return states.size() - 1;
     }
 
-    /// @param step from 0, as below
+    /// @param step the index of the step, from 0, as in all methods below
     Snapshot after(int step) {
         return states.get(step + 1);
     }
@@ -143,7 +144,6 @@ final class DraftRun implements Audience {
         return ProposedFacts.withoutRebalance(states.get(step), after(step));
     }
 
-    /// @param step from 0
     Snapshot before(int step) {
         return states.get(step);
     }
@@ -152,7 +152,7 @@ final class DraftRun implements Audience {
         return StepRecovery.of(states.get(step), after(step));
     }
 
-    /// The sentence on what a recorded action has changed for its subject here.
+    /// The sentence on how a recorded action has changed its subject in this run.
     Optional<String> purpose(int step, LastAction action) {
         return Outcome.ofAction(action, states.get(step), after(step))
                 .filter(each -> each.kind() != Outcome.Kind.STORED)
@@ -172,8 +172,8 @@ final class DraftRun implements Audience {
                 .findFirst();
     }
 
-    /// All that the window could say about a step at its end, except for troubles. What it would
-    /// say comes first.
+    /// All sentences that the window could show at the end of a step, except those on troubles. The
+    /// sentence that it would choose comes first.
     List<String> sentences(int step) {
         Snapshot now = after(step);
         long fromMs = states.get(step).atMs();
@@ -196,7 +196,8 @@ final class DraftRun implements Audience {
                 .toList();
     }
 
-    /// Only the news of a headline that begins with a trouble or an outcome.
+    /// Reduces a headline about a trouble or an outcome to its news; empty if it has none. Returns
+    /// other headlines unchanged.
     static Optional<Headline> withoutTrouble(Headline headline) {
         return headline.outcome() == null
                         && (headline.finding() == null || headline.finding().trouble() == null)
@@ -204,7 +205,8 @@ final class DraftRun implements Audience {
                 : Optional.ofNullable(headline.news()).map(Headline::of);
     }
 
-    /// Consumers that restart for an action rebalance, but that is not its result.
+    /// The client id and assignment of each group member. Consumers that restart for an action
+    /// cause a rebalance, which is no result of the action if these stay equal.
     private static Set<String> owners(Snapshot state) {
         return state.groups().stream()
                 .flatMap(each -> each.members().stream())

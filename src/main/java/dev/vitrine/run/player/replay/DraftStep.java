@@ -14,7 +14,7 @@ import java.util.List;
 
 /// A step of a saved lesson before its trial runs.
 ///
-/// @param sentences what free play said after the action, the latest first
+/// @param sentences the sentences that free play showed after the action, the latest first
 /// @param outcomes the troubles that began or grew with the action in free play
 /// @param recorded the state of free play before the next action
 record DraftStep(
@@ -24,7 +24,7 @@ record DraftStep(
         List<String> sentences,
         List<StepOutcome> outcomes,
         Snapshot recorded) {
-    /// @param explanation as a lesson file has it
+    /// @param explanation in the syntax of a lesson file, so already escaped
 
     Step with(List<Expectation> facts, String explanation) {
         return new Step(

@@ -29,24 +29,27 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Makes a step of each thing that the user did. A step acts, lets the producers send, and waits
-/// until the cluster has settled. So it does not matter how fast the user or the computer was.
+/// Turns each request of the user in free play into a draft step. A step acts, lets the producers
+/// send, and waits until the cluster has settled. So it does not matter how fast the user or the
+/// computer was.
 final class DraftSteps {
-    /// A producer with a rate sends the records of at most this time in one step.
+    /// In one step, a producer with a rate sends at most this many seconds' worth of records.
     private static final int RATE_SECONDS_MAX = 6;
 
-    /// The same in a step whose outcome depends on the number of records.
+    /// The limit on seconds of sending for a step whose outcome depends on the number of records.
     private static final int OUTCOME_SECONDS_MAX = 60;
 
     private static final int RECORDS_MAX = 600;
 
-    /// A step sends for a little longer than its result took in free play, so that it is sure.
+    /// A step sends longer by this factor than its result took in free play, so that the result is
+    /// reliable.
     private static final double RESULT_MARGIN = 4 / 3.0;
 
-    /// A group with more lag has not kept up, and the step is to show that.
+    /// A group with more lag has not kept up, and the step must show that.
     private static final long KEPT_UP_LAG_MAX = 5;
 
-    /// How long after an action the sentences of free play are read, and how often.
+    /// For how long after an action the sentences of free play are sampled. The next constant is
+    /// the interval.
     private static final long ANSWER_MS_MAX = 8_000;
 
     private static final long LOOK_MS = 1_000;
@@ -62,7 +65,7 @@ final class DraftSteps {
 
     private final Set<String> paused = new HashSet<>();
 
-    /// @param setUpSize how many of the first actions become no step
+    /// @param setUpSize the number of first actions that form the set-up, and become no step
     DraftSteps(RecordedSession session, int setUpSize) {
         this.session = session;
         this.topics = new TopicReplay(session.past(), session.past().apply(session.fromMs()));
@@ -90,7 +93,7 @@ final class DraftSteps {
         }
     }
 
-    /// What made the topics and clients with which the cluster began.
+    /// The actions that created the initial topics and clients.
     List<Action> setUp() {
         return setUp;
     }
@@ -143,17 +146,19 @@ final class DraftSteps {
                         .allMatch(each ->
                                 each.members().isEmpty() || each.totalLag() <= KEPT_UP_LAG_MAX);
         List<StepOutcome> standing = StepOutcome.ofFreePlay(Snapshot.EMPTY, after);
-        // A lag of running consumers comes from two rates, so the records must keep theirs.
+        // The lag of running consumers depends on two rates, so the step must send at the original
+        // rate.
         boolean isPaced = standing.stream().anyMatch(StepOutcome::comesFromRates);
-        // Any other cause keeps its lag, and the rest of the group must finish its work.
+        // A lag with any other cause stays, and the rest of the group must finish its work.
         boolean lagStays =
                 has(standing, Finding.Kind.LAG_GROWS) || has(standing, Finding.Kind.UNREAD);
         Action settle = new Action.Settle(keepsUp || (lagStays && !isPaced));
         double seconds = Math.min(secondsToSend(outcomes, atMs), (untilMs - atMs) / 1_000.0);
         List<Action> sends = sends(seconds, isPaced, after);
         List<Action> actions = new ArrayList<>(own);
-        // A consumer must have its partitions before the records come, and a leader must know who
-        // is in sync. A reader counts as held back only after some time.
+        // Settle first: a consumer must have its partitions before the records come, and a leader
+        // must know its in-sync replicas. Also, a consumer counts as held back only after some
+        // time.
         if (!isPaced
                 && (sends.isEmpty()
                         ? has(outcomes, Finding.Kind.HELD_BACK)
@@ -190,7 +195,8 @@ final class DraftSteps {
         }
     }
 
-    /// Further records would push those out of the picture that the step is about.
+    /// For how many seconds the producers send in a step. More records would push those that the
+    /// step is about out of the picture.
     private double secondsToSend(List<StepOutcome> outcomes, long atMs) {
         StepOutcome worst =
                 outcomes.stream().filter(StepOutcome::isCounted).findFirst().orElse(null);
@@ -211,7 +217,7 @@ final class DraftSteps {
                 RESULT_MARGIN * (resultMs - atMs) / 1_000, RATE_SECONDS_MAX, OUTCOME_SECONDS_MAX);
     }
 
-    /// It becomes several steps if it has more actions than one step can have.
+    /// Adds a draft step, or several if the actions exceed the limit of one step.
     private void add(
             String narration,
             List<Action> actions,
@@ -268,7 +274,8 @@ final class DraftSteps {
         return sends;
     }
 
-    /// Retention and compaction act later than the cluster settles.
+    /// The waits for deleted records in the topics that the actions configure. Retention and
+    /// compaction act only after the cluster has settled.
     private static List<Wait> deletions(List<Action> own, long atMs, Snapshot after) {
         return new NewsFeed()
                 .of(after).stream()

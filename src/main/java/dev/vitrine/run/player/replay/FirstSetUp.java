@@ -9,17 +9,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// Finds the first actions of a session that only make its topics and clients. They become the
+/// Finds the first actions of a session that only create its topics and clients. They become the
 /// topology of a new lesson.
 final class FirstSetUp {
     private static final String USUAL_RESET = new ShownConsumer(Map.of()).reset();
 
     private FirstSetUp() {}
 
-    /// A starting point is the whole set-up. In an empty cluster the user makes it, and one action
-    /// must be left for a step.
-    ///
-    /// @return the number of these actions
+    /// Counts the set-up actions. If the session began with a starting point, its scripted actions
+    /// are the whole set-up. In an empty cluster the user's first actions are the set-up, but one
+    /// action must be left for a step.
     static int size(List<Done> all) {
         int scripted = (int) all.stream().takeWhile(each -> each.scripted() && adds(each)).count();
         if (scripted > 0) {
@@ -41,8 +40,10 @@ final class FirstSetUp {
                 || done.action() instanceof Action.StartClient;
     }
 
-    /// Whether it does not matter when a client starts. It does for a further member of a group,
-    /// and for a consumer that does not begin at the start of the logs.
+    /// Whether the action's time does not matter. It matters for a further member of a group, and
+    /// for a consumer that does not begin at the start of the logs.
+    ///
+    /// @param groups the groups seen so far; this method adds to them
     private static boolean isPlain(Done done, Set<String> groups) {
         return !(done.action() instanceof Action.StartConsumer(var plan))
                 || (new ShownConsumer(plan.settings()).reset().equals(USUAL_RESET)

@@ -21,12 +21,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Finds one sentence for the actions of one request.
+/// Builds one sentence that describes all actions of one user request.
 record JointSentence(List<Action> actions, Snapshot before) {
-    /// More partitions are only counted.
+    /// The maximum number of partition names in a sentence. More partitions are only counted.
     private static final int NAMES_MAX = 3;
 
-    /// Empty if each action needs its own.
+    /// Returns the joint sentence; empty if each action needs its own.
     Optional<String> find() {
         if (areAll(Action.Break.class)) {
             return before.nodes().stream().flatMap(node -> ofLinks(node.id()).stream()).findFirst();
@@ -137,7 +137,8 @@ record JointSentence(List<Action> actions, Snapshot before) {
                 .or(() -> Optional.of(say("We move the replicas of %s partitions.", moves.size())));
     }
 
-    /// A move before an election only chooses the preferred leader.
+    /// The sentence for elections. It omits a reassignment before an election, which only chooses
+    /// the preferred leader.
     private String ofElections() {
         List<Action.Elect> elections = only(Action.Elect.class);
         List<Integer> leaders =
@@ -165,7 +166,8 @@ record JointSentence(List<Action> actions, Snapshot before) {
                                 .collect(Collectors.joining(", ")));
     }
 
-    /// Only the sentence for an offset names a partition. The others are the same for all.
+    /// The joint sentence for resets of one group to explicit offsets. Empty for other positions:
+    /// their sentences name no partition, so they are equal anyway.
     private Optional<String> ofOffsets() {
         List<NewOffsets> all =
                 only(Action.SetOffsets.class).stream().map(Action.SetOffsets::offsets).toList();
@@ -180,7 +182,8 @@ record JointSentence(List<Action> actions, Snapshot before) {
                         : say("We reset the offsets of the group %s.", first.group()));
     }
 
-    /// It names no owner if there are several.
+    /// The sentence for several changed settings. It names their owner only if all have the same
+    /// one.
     private String ofConfigures() {
         List<Action.Configure> all = only(Action.Configure.class);
         Map<String, String> values = new HashMap<>();
@@ -192,8 +195,8 @@ record JointSentence(List<Action> actions, Snapshot before) {
                 values);
     }
 
-    /// @param owner may be empty
-    /// @param values without those that return to their default
+    /// @param owner the name of the settings' owner; empty to omit it
+    /// @param values the new values by name; a setting without an entry returns to its default
     static String ofSettings(String owner, List<String> names, Map<String, String> values) {
         String list =
                 names.stream()

@@ -36,14 +36,14 @@ public record LessonFromSession(Lesson lesson, List<String> remarks) {
     /// After this number of steps that failed, the lesson ends before the next such step.
     private static final int FAILED_STEPS_MAX = 4;
 
-    /// Hears of each step that a trial run begins. All numbers count from 1.
+    /// A listener for each step that a trial run begins. All numbers count from 1.
     public interface Progress {
         Progress NONE = (_, _, _) -> {};
 
         void onStep(int run, int step, int steps);
     }
 
-    /// A new lesson. It takes some seconds.
+    /// Builds a new lesson from a session. The trial runs take some seconds.
     ///
     /// @param start the cluster with which the session began
     /// @throws UserFacingException if there is no step, or too many
@@ -72,9 +72,9 @@ public record LessonFromSession(Lesson lesson, List<String> remarks) {
         return tried(empty, draft, session, progress);
     }
 
-    /// A lesson with more steps in its last chapter.
+    /// Appends the steps of a session to the last chapter of a lesson.
     ///
-    /// @param session what the user did after its last step
+    /// @param session the user's actions after the lesson's last step
     public static LessonFromSession after(Lesson lesson, RecordedSession session, Progress progress)
             throws InterruptedException {
         DraftSteps draft = new DraftSteps(session, 0);
@@ -83,8 +83,8 @@ public record LessonFromSession(Lesson lesson, List<String> remarks) {
                 : tried(lesson.repeatable(), draft, session, progress);
     }
 
-    /// Kafka's automatic leader election is off, so that leaders do not change while a student
-    /// reads.
+    /// Builds the lesson's topology from the nodes and the set-up actions. Kafka's automatic leader
+    /// election is off, so that leaders do not change while a student reads.
     private static Topology topology(Topology nodes, List<Action> setUp) {
         Map<String, String> settings = new TreeMap<>(nodes.settings());
         settings.put(BrokerSettings.AUTO_LEADER_REBALANCE_ENABLE.name(), "false");
@@ -212,7 +212,7 @@ public record LessonFromSession(Lesson lesson, List<String> remarks) {
         return sentences.stream().distinct().toList();
     }
 
-    /// A sentence for each lag that grows in only one of free play and the lesson.
+    /// A sentence for each lag that grows in free play but not in the lesson, or the reverse.
     private static List<String> otherLags(List<DraftStep> drafts, int skipped, DraftRun run) {
         List<String> sentences = new ArrayList<>();
         for (int i = 1; i < drafts.size(); i++) {
@@ -242,7 +242,9 @@ public record LessonFromSession(Lesson lesson, List<String> remarks) {
                 .sum();
     }
 
-    /// A leader that was down in free play was about to be replaced.
+    /// A remark that names the partitions with other leaders than in free play; empty if there are
+    /// none. It ignores leaders that were down in free play, because they were about to be
+    /// replaced.
     private static List<String> otherLeaders(Snapshot recorded, Snapshot played) {
         String others =
                 recorded.partitionsOfUsers().stream()

@@ -13,17 +13,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 
 /// Chooses the moves for the second half of a puzzle. The student's own moves are fair only if they
-/// do the harm again, and if a setting prevents that. A student can win in ways that nobody has
-/// planned, so this plays the moves on other clusters to find out.
+/// cause the harm again, and if a setting prevents it. A student can win in unplanned ways, so this
+/// class plays the moves on other clusters to check both conditions.
 public final class PreventionSearch implements AutoCloseable {
     /// The most remedies that are tried.
     private static final int TRIES_MAX = 8;
 
-    /// The moves without a change, and one remedy beside them.
+    /// The number of parallel runs: the moves with unchanged settings, and one remedy.
     private static final int AT_ONCE = 2;
 
-    /// @param challenge its solution passes its test
-    /// @param hasOwnMoves false for the moves of the puzzle's first solution
+    /// @param challenge a challenge whose solution passes its test
+    /// @param hasOwnMoves whether it uses the student's moves; false for those of the puzzle's
+    ///   first solution
     public record Result(Lesson challenge, boolean hasOwnMoves) {}
 
     private final CompletableFuture<Result> result = new CompletableFuture<>();

@@ -39,14 +39,14 @@ final class ProducerReplay {
     /// The number of records that each producer has been asked to send.
     private final Map<String, Long> requested = new TreeMap<>();
 
-    /// The expected end offsets after these records.
+    /// The expected log end offsets once the requested records are stored.
     private final Map<TopicPartition, Long> endOffsets = new LinkedHashMap<>();
 
     /// The number of records of each topic that were requested before their partition was known.
     private final Map<String, Long> unplaced = new TreeMap<>();
 
-    /// A replay in which a setting may have other values. If it decides where records go, the
-    /// producers choose their partitions again.
+    /// Adapts a replay to other values of a setting. If the setting decides the partitions of
+    /// records, the sends lose their fixed partitions, and the producers choose again.
     static Lesson withOtherValues(ChangeableSetting varied, Lesson replay) {
         if (!varied.decidesPartitions()) {
             return replay;
@@ -88,8 +88,8 @@ final class ProducerReplay {
                 : List.of(start);
     }
 
-    /// What repeats an action on a running producer. It ends only after it has sent the records of
-    /// the first run.
+    /// Returns the actions that repeat an action on a running producer. Before it stops or crashes,
+    /// the producer sends the remaining records of the first run.
     List<Action> follow(Action.OfClient action, Snapshot after) {
         String producer = action.client();
         return switch (action.effect()) {
@@ -116,7 +116,7 @@ final class ProducerReplay {
         return repeat(deletion, deletion.producer(), 1, "");
     }
 
-    /// Repeats records with a key or content of their own.
+    /// Repeats a send that has its own key or content, and counts its records as requested.
     List<Action> send(Action.Send send) {
         return repeat(send, send.producer(), send.records(), send.topic());
     }
@@ -130,7 +130,7 @@ final class ProducerReplay {
         return List.of(action);
     }
 
-    /// Lets the producers with a rate send by themselves again.
+    /// Returns the actions that let the producers with a rate send by themselves again.
     List<Action> resumeAll() {
         List<Action> actions = new ArrayList<>();
         for (ProducerPlan plan : running.values()) {
@@ -141,7 +141,8 @@ final class ProducerReplay {
         return actions;
     }
 
-    /// The records since the last step: those in the logs, and those that still wait.
+    /// Returns the sends that repeat the records since the last step, both those in the logs and
+    /// those that still wait.
     List<Action> sends(Snapshot after) {
         List<Action> sends = new ArrayList<>();
         for (TopicView topic : after.topics()) {
@@ -196,13 +197,14 @@ final class ProducerReplay {
         }
     }
 
-    /// The ends of transactions in a log from an offset on. They are not records of a producer.
+    /// Counts the transaction markers in the leader's log from an offset on. They are not records
+    /// of a producer.
     private static long markers(PartitionView view, long from) {
         ReplicaView log = view.log(view.leader());
         return log == null ? 0 : log.markersFrom(from);
     }
 
-    /// Adds records that are in no log yet.
+    /// Adds a send for the producer's records that are in no log yet.
     private void addWaiting(List<Action> sends, ProducerPlan plan, Snapshot after) {
         long records = missing(plan.name(), after);
         if (records > 0) {

@@ -25,13 +25,14 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/// One attempt of a student at a puzzle. It applies the rules, and notes the moves for their
-/// replay. Any thread may call.
+/// One attempt of a student at a puzzle. It enforces the puzzle's rules, and records the moves for
+/// their replay. Any thread may call.
 public final class PuzzleAttempt implements Audience {
-    /// The most moves of an attempt, with those that were undone.
+    /// The maximum number of moves in an attempt, including undone moves.
     private static final int HISTORY_MAX = 24;
 
-    /// Before this time, what lasts may be chance.
+    /// The countdown shows only after the goal's condition has held for this long. A shorter time
+    /// may be chance.
     private static final long SECONDS_MIN = 3;
 
     public enum Phase {
@@ -46,10 +47,10 @@ public final class PuzzleAttempt implements Audience {
 
     /// @param seconds for how long the lasting part of the goal has been true; 0 while that may be
     ///   chance
-    /// @param endedAtMs when it was won
-    /// @param trouble why it has stopped
-    /// @param ending of the way to the win, see [Puzzle#success(int)]
-    /// @param miss why something that looked like the goal does not count; may be empty
+    /// @param endedAtMs when the attempt was won
+    /// @param trouble why the attempt has stopped
+    /// @param ending the index of the ending that fits the win, see [Puzzle#success(int)]
+    /// @param miss why a state that looked like the goal does not count; may be empty
     public record State(
             Phase phase,
             List<Made> history,
@@ -61,12 +62,13 @@ public final class PuzzleAttempt implements Audience {
         public static final State STARTING =
                 new State(Phase.STARTING, List.of(), 0, 0, "", Puzzle.NO_ENDING, "");
 
-        /// The moves that count. After a win all do: a move that was undone may have caused it.
+        /// The moves that count. After a win all moves count, because an undone move may have
+        /// caused it.
         public List<Made> moves() {
             return history.stream().filter(each -> phase == Phase.WON || each.isStanding).toList();
         }
 
-        /// All that the student did until the win, with the same pauses.
+        /// All of the student's moves until the win, with the original pauses between them.
         public Puzzle.Solution solution() {
             List<Puzzle.Move> moves = new ArrayList<>();
             for (int i = 0; i < history.size(); i++) {
@@ -137,7 +139,8 @@ public final class PuzzleAttempt implements Audience {
                 : Optional.of(say("You have no move left. Undo one, or start again."));
     }
 
-    /// A request that began before the win belongs to it.
+    /// Adds a finished action to the history, as part of its request's move. A request that began
+    /// before the win still counts.
     private synchronized void note(Done done) {
         if (done.action() instanceof Action.Time) {
             return;
@@ -182,8 +185,8 @@ public final class PuzzleAttempt implements Audience {
                 request.stream().map(each -> SessionReplay.byRoute(each, session.past())).toList());
     }
 
-    /// Not each move can be undone, so an undo is for the last move on the same thing, if there is
-    /// one.
+    /// Marks the move that an undo reverts as undone. Not every move can be undone, so this is the
+    /// last standing move on the same subject, or else the last standing move.
     private static void giveBack(List<Made> history, Action undo) {
         List<Made> standing = history.reversed().stream().filter(Made::isStanding).toList();
         standing.stream()
@@ -230,8 +233,8 @@ public final class PuzzleAttempt implements Audience {
         return state.phase == Phase.SOLVING;
     }
 
-    /// No countdown ends in silence. That it was too short is said until the next move or
-    /// countdown.
+    /// The sentence on why the goal does not count yet; may be empty. If a countdown ends too
+    /// early, the sentence says so until the next move or countdown.
     private String miss(GoalWatch goal, long counted) {
         long needed = TimeUnit.MILLISECONDS.toSeconds(puzzle.goal().forMs());
         if (state.history.isEmpty()) {

@@ -21,7 +21,7 @@ import java.util.function.LongFunction;
 ///
 /// @param past returns the state of the run at a time
 /// @param earlier the actions before this part
-/// @param actions those of this part, in order
+/// @param actions the actions of this part, in order
 public record RecordedSession(
         List<Done> earlier,
         List<Done> actions,
@@ -41,8 +41,8 @@ public record RecordedSession(
                     "AlterClientQuotas",
                     "AlterUserScramCredentials");
 
-    /// @param fromMs the scripted actions up to then are left out
-    /// @throws UserFacingException if the log was full by then
+    /// @param fromMs the scripted actions up to this time count as earlier actions
+    /// @throws UserFacingException if the action log was full by `untilMs`
     public static RecordedSession of(
             ActionLog log, long fromMs, long untilMs, LongFunction<Snapshot> past) {
         if (log.fullAtMs() <= untilMs) {
@@ -62,8 +62,8 @@ public record RecordedSession(
                 past);
     }
 
-    /// A sentence for each thing that the console or an outside program did, and that a lesson does
-    /// not repeat.
+    /// A sentence for each activity of the console or an outside program that a lesson does not
+    /// repeat.
     List<String> leftOut() {
         Set<String> sentences = new LinkedHashSet<>();
         // A snapshot forgets a client some time after it has gone.

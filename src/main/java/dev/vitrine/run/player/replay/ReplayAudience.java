@@ -115,7 +115,8 @@ public final class ReplayAudience extends ForwardingAudience {
         }
     }
 
-    /// Repairs as often as the user has agreed to in the first run.
+    /// During the replay, agrees to as many repairs as the user did in the first run. Afterwards,
+    /// asks the user.
     @Override
     public boolean awaitRepair(String missing, List<Action> repairs) throws InterruptedException {
         return isOver ? user.awaitRepair(missing, repairs) : repairsLeft-- > 0;
@@ -130,7 +131,7 @@ public final class ReplayAudience extends ForwardingAudience {
 
     /// Repeats the actions up to the user's next answer or "continue".
     ///
-    /// @return this entry; null when the replay is over
+    /// @return the log entry of that input; null when the replay is over
     private @Nullable Entry nextUserEntry() throws InterruptedException {
         while (!remaining.isEmpty()) {
             Entry next = remaining.remove();
@@ -146,8 +147,8 @@ public final class ReplayAudience extends ForwardingAudience {
         return null;
     }
 
-    /// Changes of time are not repeated. But if the lesson has paused time, it is resumed as in the
-    /// first run.
+    /// Whether the replay repeats an action. It skips time commands, except one that resumes a
+    /// paused clock: the lesson may have paused it.
     private boolean isRepeated(Action action) {
         return !(action instanceof Action.Time(TimeCommand command))
                 || (command instanceof TimeCommand.GoOn

@@ -19,12 +19,13 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// Says which settings a client gets when it starts again. They have the names of a lesson file.
+/// Builds the sentence that says which settings change when a client restarts. It names the
+/// settings as a lesson file does.
 final class RestartSentence {
     /// A longer value, such as a list of keys, is cut.
     private static final int VALUE_CHARS_MAX = 60;
 
-    /// The form of a consumer sets these, although nobody has changed them.
+    /// The consumer form always sets these defaults, even if the user has not changed them.
     private static final Map<String, String> DEFAULTS =
             Map.of(
                     ConsumerConfig.GROUP_PROTOCOL_CONFIG,
@@ -34,7 +35,8 @@ final class RestartSentence {
 
     private RestartSentence() {}
 
-    /// The start of a consumer without settings that only repeat a default. Other actions stay.
+    /// Removes the settings that only repeat a default from the start of a consumer. Returns other
+    /// actions unchanged.
     static Action withoutDefaults(Action action) {
         if (!(action instanceof Action.StartConsumer(var plan))) {
             return action;
@@ -57,7 +59,7 @@ final class RestartSentence {
                         settings));
     }
 
-    /// @param earlier the actions before, which have the client's last settings
+    /// @param earlier the preceding actions, which give the client's previous settings
     static String of(Action.StartClient start, List<Action> earlier) {
         String client = start.client();
         Action.StartClient last = last(client, earlier);

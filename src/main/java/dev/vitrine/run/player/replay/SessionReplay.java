@@ -106,10 +106,11 @@ public final class SessionReplay {
         return lesson;
     }
 
-    /// The lesson for a run that had two clusters, or gets them.
+    /// The replay lesson for the case that the first run or the new run has two clusters.
     ///
-    /// @param before those of the first run, whose left cluster is repeated; null for one cluster
-    /// @param next those of the new run; null for one cluster
+    /// @param before the sides of the first run, whose left cluster is repeated; null for one
+    ///   cluster
+    /// @param next the sides of the new run; null for one cluster
     public Lesson lesson(@Nullable SideBySide before, @Nullable SideBySide next) {
         Lesson one = before == null ? lesson : before.left().applyTo(lesson);
         if (next == null) {
@@ -152,7 +153,7 @@ public final class SessionReplay {
         return Math.min(untilMs - atMs + LATE_MS, EFFECT_MS_MAX);
     }
 
-    /// The actions that repeat an action.
+    /// Translates a recorded action into the actions of the replay.
     ///
     /// @param after the state after the action
     private List<Action> actionsOf(Action action, Snapshot after) {
@@ -248,7 +249,7 @@ public final class SessionReplay {
                 parked.toController());
     }
 
-    /// The actions that restore the speed of the time.
+    /// The actions that restore the recorded slowdown and pause of the cluster's time.
     static List<Action> pace(FrameTraffic then) {
         List<Action> actions = new ArrayList<>();
         if (then.slowdown() > 1) {

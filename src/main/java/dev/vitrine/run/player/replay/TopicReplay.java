@@ -20,10 +20,10 @@ import java.util.TreeSet;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 
-/// The topics of a replayed run. They get their replicas on the same brokers. What the console, an
-/// outside program or Kafka itself did to them becomes an action.
+/// Recreates the topics of a replayed run, with their replicas on the same brokers. Topic changes
+/// by the console, an outside program or Kafka itself become actions.
 final class TopicReplay {
-    /// How long after an action its topic is looked for.
+    /// For how long after an action the recording is searched for its topic.
     private static final long APPEARS_MS_MAX = 60_000;
 
     private final LongFunction<Snapshot> past;
@@ -34,10 +34,10 @@ final class TopicReplay {
     /// The actions since the last [#changesIn].
     private final List<Action> own = new ArrayList<>();
 
-    /// The names of the topics that existed at that call.
+    /// The names of the topics that existed when changes were last collected.
     private final Set<String> existed = new HashSet<>();
 
-    /// @param start has the topics that exist already
+    /// @param start a snapshot with the topics that exist already
     TopicReplay(LongFunction<Snapshot> past, Snapshot start) {
         this.past = past;
         ofUsers(start).forEach(each -> known.put(each.name(), each));
@@ -50,7 +50,7 @@ final class TopicReplay {
                 .toList();
     }
 
-    /// What repeats an action with the replicas of the first run.
+    /// Returns the actions that repeat an action with the replica assignment of the first run.
     ///
     /// @param endMs the end of that run
     List<Action> placed(Action action, long atMs, long endMs) {
@@ -89,7 +89,8 @@ final class TopicReplay {
         };
     }
 
-    /// Kafka would create the topics of a client on any brokers.
+    /// Returns the action, preceded by the creation of its unknown topics. Otherwise Kafka would
+    /// create them automatically, on any brokers.
     private List<Action> afterTopics(Action action, long atMs, long endMs) {
         List<Action> actions = new ArrayList<>();
         action.subjects().stream()
@@ -103,7 +104,8 @@ final class TopicReplay {
         return actions;
     }
 
-    /// A topic soon after it has got this number of partitions.
+    /// Finds the topic in the recording soon after `atMs`, once it has at least this number of
+    /// partitions. Empty if it does not appear.
     private Optional<TopicView> first(String name, int partitions, long atMs, long endMs) {
         for (long ms = 16; ms < APPEARS_MS_MAX; ms *= 2) {
             TopicView made = past.apply(Math.min(atMs + ms, endMs)).topic(name);
@@ -130,7 +132,8 @@ final class TopicReplay {
                 is.name(), is.partitions().size(), replicasFrom(was.partitions().size(), is));
     }
 
-    /// Empty if their numbers differ, which Kafka accepts only in a reassignment.
+    /// The replica lists of the partitions from number `first` on. Empty if their lengths differ,
+    /// which Kafka accepts only in a reassignment.
     private static List<List<Integer>> replicasFrom(int first, TopicView topic) {
         List<List<Integer>> all =
                 topic.partitions().stream().skip(first).map(TopicReplay::target).toList();
@@ -143,7 +146,7 @@ final class TopicReplay {
                 .toList();
     }
 
-    /// The actions for the changes up to a state that no action has made.
+    /// Returns actions for the topic changes since the last call that no recorded action explains.
     List<Action> changesIn(Snapshot now) {
         List<Action> changes = new ArrayList<>();
         for (String name : List.copyOf(known.keySet())) {
